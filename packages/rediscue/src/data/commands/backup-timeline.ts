@@ -1,6 +1,7 @@
 import type { Context, Progress } from '../../common/command/context.ts';
 import { clockTime } from '../../common/time/local-time.ts';
 import { keyPattern } from '../../redis/index.ts';
+import { intoOwnDatabase } from '../../redis/target/own-database.ts';
 import { nameWithLogin } from '../../stack/name-with-login.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { archiveErrors } from '../archive/errors.ts';
@@ -113,7 +114,7 @@ export async function backupTimeline(request: TimelineRequest, context: Context)
       ...accident,
       ...(accident.kind === 'deleted' && keys !== undefined && { pattern: keys }),
       restore: restoreWords(first, {
-        target: into === null || into === accident.database ? server : whole,
+        target: into === null || into === accident.database ? intoOwnDatabase(server, accident.database) : whole,
         isOneDatabase: into === accident.database,
         hasSeveralIds: replicationIds > 1,
         earlier,

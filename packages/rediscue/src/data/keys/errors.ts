@@ -1,4 +1,5 @@
 import { defineErrors } from '../../common/errors/errors.ts';
+import { numberText } from '../../common/text/number-text.ts';
 import { replyClass } from '../../redis/errors/reply.ts';
 
 function hintFor(reply: string): string {
@@ -41,6 +42,14 @@ export const keysErrors = defineErrors({
     exit: 2,
     when: "The file doesn't exist, or can't be read.",
     say: ({ file, why }: { file: string; why: string }) => `can't read ${file}: ${why}`,
+  },
+  shortFile: {
+    code: 'keys/short-file',
+    exit: 3,
+    when: 'The file that an undo needs is shorter than when it was saved.',
+    say: ({ file, size, saved }: { file: string; size: number; saved: number }) =>
+      `${file} is incomplete: it has ${numberText(size)} of ${numberText(saved)} bytes, so saved data is missing`,
+    hint: 'Put a whole copy of the file there, and run the undo again.',
   },
   snapshot: {
     code: 'keys/snapshot-not-loaded',

@@ -8,6 +8,7 @@ import { holderOf, isHolder } from '../journal/lock.ts';
 import { doingFileOf, type RunRecord, type RunStart, readRun, type StepRecord } from '../journal/records.ts';
 import { backToPrimary, type WayBack } from '../operations/containers/back-to-primary.ts';
 import { type Description, hasUndo, type Operation } from '../plan/operation.ts';
+import { withTls } from '../servers/by-hand.ts';
 
 type Step = RunDocument['steps'][number];
 type Outcome = RunDocument['outcome'];
@@ -286,7 +287,14 @@ function undoneWords({
 }
 
 /** A document whose commands mean the Redis of its run. Without a name, they would mean the project's. */
-export function aboutTarget(document: RunDocument, { named, target }: Pick<RunStart, 'named' | 'target'>): RunDocument {
+export function aboutTarget(
+  plain: RunDocument,
+  { named, target, tls }: Pick<RunStart, 'named' | 'target' | 'tls'>,
+): RunDocument {
+  const steps = plain.steps.map((step) =>
+    tls === undefined ? step : { ...step, commands: step.commands.map((line) => withTls(line, tls)) },
+  );
+  const document = { ...plain, steps };
   if (named !== null) return documentFor(document, { ...projectsRedis, target: named });
   // A project may have several, and knows each by the name that hides its password.
   if (!target?.includes('***')) return document;

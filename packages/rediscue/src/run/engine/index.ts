@@ -17,6 +17,7 @@ import type { Json, Operation, Way } from '../plan/operation.ts';
 import { lastingCopies, removeExpired } from '../restart/copies.ts';
 import { ownCopies } from '../runners/data-files.ts';
 import type { Tools } from '../servers/tools.ts';
+import { hadNoEffect } from './no-effect.ts';
 
 export interface Ending {
   outcome: Outcome;
@@ -113,11 +114,11 @@ async function doSteps(
     if (record.state === 'unneeded') continue;
     if (journal.isStopAsked && record.state !== 'done')
       return { outcome: 'stopped', why: 'somebody asked for it', isOutdated: false };
+    const isResumed = record.state !== 'waiting';
     try {
       tools.signal.throwIfAborted();
       const step = bind(operation, tools);
       const inRun = { journal, index, way: 'do', tools } as const;
-      const isResumed = record.state !== 'waiting';
       // A step that was interrupted has to be finished, whatever it has done so far.
       if (record.state === 'waiting') seen.push({ harms: [], notes: (await checkAhead([operation], tools)).unchecked });
       if (record.state !== 'done') {
@@ -148,7 +149,9 @@ async function doSteps(
       const why = tools.signal.aborted ? 'it was interrupted' : whyOf(error);
       // An interrupted step stays open: whoever continues checks whether it took effect.
       const data = error instanceof StepFailed ? error.data : null;
-      if (record.state === 'begun' && !tools.signal.aborted) journal.write({ event: 'failed', step: index, why, data });
+      const effect = !isResumed && hadNoEffect(operation, error, journal.folder) ? { hadNoEffect: true as const } : {};
+      if (record.state === 'begun' && !tools.signal.aborted)
+        journal.write({ event: 'failed', step: index, why, data, ...effect });
       onStep(index);
       return {
         outcome: 'stopped',

@@ -63,9 +63,7 @@ async function judge(before: readonly Reading[], away: Unread, access: Access, e
       .filter(([code]) => code !== 'NOREPLICAS' || !hasStoppedWrites(last))
       .map(([code, why]) => `${last.name} refuses writes now (${code}): ${why}.`),
   );
-  const saved = addsData
-    ? await dataAfterRestart(after, otherData, readers, access.signal)
-    : { failures: [], notes: [] };
+  const saved = addsData ? await dataAfterRestart(after, otherData, readers, access) : { failures: [], notes: [] };
   const isComplete = after.length > 0 && !silent.some((name) => names.includes(name));
   const checks: [Check, boolean][] = [
     ['key-counts', counts !== null && counts.is !== 'unsure'],

@@ -1,7 +1,8 @@
 import { until } from '../../common/time/wait.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
-import { redisCli } from '../servers/by-hand.ts';
+import type { Target } from '../../redis/target/index.ts';
+import { redisCliFor } from '../servers/by-hand.ts';
 import type { Info, Readers, Reading } from '../servers/reading.ts';
 
 /** `later`: the server saves it with its next snapshot, or when it stops. */
@@ -17,7 +18,7 @@ export async function dataAfterRestart(
   readings: readonly Reading[],
   isReplaced: boolean,
   readers: Readers,
-  signal: AbortSignal,
+  { target, signal }: { target: Target; signal: AbortSignal },
 ): Promise<{ failures: string[]; notes: string[] }> {
   const names = new Map<Saving, string[]>();
   // One at a time: several shards may share a machine, and each snapshot needs memory.
@@ -40,7 +41,8 @@ export async function dataAfterRestart(
       ...about(
         'later',
         (servers, first) =>
-          `A crash undoes this until the next snapshot of ${servers}. To save now: ${redisCli(first, 'BGSAVE')}`,
+          `A crash undoes this until the next snapshot of ${servers}. To save now: ` +
+          redisCliFor(target, first, 'BGSAVE'),
       ),
       ...about('unknown', (servers) => `Not checked: whether the data of ${servers} survives a restart.`),
     ],

@@ -2,7 +2,7 @@ import { plural } from '../../common/text/plural.ts';
 import { keysIn, whyOnlyCopy } from '../../diagnose/judge/causes/replication/only-copy.ts';
 import { parseKeyspace, RedisError } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
-import { redisCli } from '../servers/by-hand.ts';
+import { redisCliFor } from '../servers/by-hand.ts';
 import type { RunServer } from '../servers/server.ts';
 import type { Tools } from '../servers/tools.ts';
 
@@ -32,13 +32,14 @@ export async function onlyCopyOn(
 }
 
 /** Throws `run/not-possible` if the replica may have the only copy. */
-export async function refuseOnlyCopy(pair: Pair, tools: Servers): Promise<void> {
+export async function refuseOnlyCopy(pair: Pair, tools: Servers & Pick<Tools, 'target'>): Promise<void> {
   const copy = await onlyCopyOn(pair, tools);
   if (copy === null) return;
+  const save = redisCliFor(tools.target, pair.server, 'SAVE');
   throw runErrors.notPossible({
     why: copy.why,
     instead:
-      `To keep them, run \`${redisCli(pair.server, 'SAVE')}\`, and copy its snapshot file to another folder.\n` +
+      `To keep them, run \`${save}\`, and copy its snapshot file to another folder.\n` +
       "Then, or if the primary's data is right, run set-replica-password with --set accept-data-loss=yes",
   });
 }

@@ -2,6 +2,7 @@ import { addressText } from '../../common/network/address.ts';
 import { mayHavePassword, withoutPassword } from '../../common/secrets/without-password.ts';
 import { activeTunnel } from '../../diagnose/sources/probes/tunnel.ts';
 import type { Target } from '../../redis/target/index.ts';
+import { sharedTlsOptions } from '../servers/by-hand.ts';
 import type { RunStart } from './records.ts';
 
 /**
@@ -11,13 +12,20 @@ import type { RunStart } from './records.ts';
 export function nameInJournal(
   text: string | undefined,
   target: Target | null,
-): Pick<RunStart, 'named' | 'target' | 'servers' | 'context'> {
+): Pick<RunStart, 'named' | 'target' | 'servers' | 'context' | 'tls'> {
   if (target === null) return { named: null, target: null };
   const { fact } = target;
   const isSecret = text !== undefined && mayHavePassword(text);
   const named = isSecret ? withoutPassword(fact.name) : (text ?? null);
   const context = activeTunnel()?.request.context;
-  return { named, target: fact.name, servers: serversOf(target), ...(context !== undefined && { context }) };
+  const tls = sharedTlsOptions(target);
+  return {
+    named,
+    target: fact.name,
+    servers: serversOf(target),
+    ...(context !== undefined && { context }),
+    ...(tls.length > 0 && { tls }),
+  };
 }
 
 /** Sentinels may watch several groups, so their addresses identify none. */

@@ -20,6 +20,8 @@ export interface RunStart {
   servers?: readonly string[];
   /** The `--context` in which that name counts. */
   context?: string;
+  /** The options with which redis-cli reaches its servers, if they have TLS. */
+  tls?: readonly string[];
   by: 'person' | 'agent';
   /** Root began it, so its steps may need root. Earlier releases didn't write it. */
   asRoot?: boolean;
@@ -92,7 +94,8 @@ export type Entry =
       gone?: readonly string[];
     }
   | { event: 'unneeded'; step: number }
-  | { event: 'failed'; step: number; why: string; data?: Json }
+  /** A step that has had no effect waits again. */
+  | { event: 'failed'; step: number; why: string; data?: Json; hadNoEffect?: true }
   | { event: 'undone'; step: number; result: string; evictedKeys?: number; gone?: readonly string[] }
   | {
       event: 'ended';
@@ -283,6 +286,7 @@ export function apply(record: RunRecord, entry: Entry & { at: string }): void {
   if (step === undefined) return;
   if ('gone' in entry) record.lost.push(...(entry.gone ?? []));
   step.state = entry.event === 'intent' ? 'begun' : entry.event;
+  if (entry.event === 'failed' && entry.hadNoEffect) step.state = 'waiting';
   step.data = 'data' in entry ? (entry.data ?? null) : null;
   if (entry.event === 'done') step.unsaved = entry.unsaved ?? null;
   if (entry.event === 'done' && entry.warning !== undefined) step.warning = entry.warning;

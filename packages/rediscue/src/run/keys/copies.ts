@@ -1,5 +1,5 @@
 import { createReadStream, existsSync } from 'node:fs';
-import { access, appendFile, type FileHandle, open, readFile, stat, unlink } from 'node:fs/promises';
+import { access, appendFile, type FileHandle, open, readFile, stat, unlink, writeFile } from 'node:fs/promises';
 import { basename, join, parse, relative, resolve } from 'node:path';
 import { z } from 'zod';
 import { errors } from '../../common/errors/errors.ts';
@@ -20,6 +20,9 @@ type Folders = Pick<Tools, 'project' | 'folder'>;
 const listOf = ({ file }: Copy, { folder }: Folders): string => join(folder, `${basename(file)}.files`);
 
 const usedLengthOf = (path: string, { folder }: Folders): string => join(folder, `${basename(path)}.used`);
+
+/** Has the length of a file that was closed. Earlier releases didn't write it. */
+const lengthOf = (path: string, { folder }: Folders): string => join(folder, `${basename(path)}.length`);
 
 /**
  * A new file in which a step saves what it is about to change. One that stays empty is removed. Whoever continues a
@@ -87,6 +90,9 @@ export async function newCopy(copy: Copy, folders: Folders & Partial<Pick<Tools,
       if (used.bytes !== null) await file.truncate(used.bytes);
       if (!isEmpty) await file.sync();
       await file.close();
+      // On a full disk, the copy itself matters more.
+      if (!isEmpty)
+        await writeFile(lengthOf(path, folders), String(used.bytes ?? size), { mode: 0o600 }).catch(() => null);
       used.remove();
       if (isEmpty) await unlink(path);
     },
@@ -99,7 +105,10 @@ const isEmptyFile = async (path: string): Promise<boolean> => {
   return found?.isFile() === true && found.size === 0;
 };
 
-/** What a step has saved, the newest file first. Throws `keys/no-file` if one is gone. */
+/**
+ * What a step has saved, the newest file first. Throws `keys/no-file` if one is gone, and after the last one
+ * `keys/short-file` if one has lost its end.
+ */
 export async function* savedIn(
   copy: Copy,
   folders: Folders,
@@ -110,10 +119,15 @@ export async function* savedIn(
     await access(path).catch((error: unknown) => {
       throw keysErrors.noFile({ file: path, why: isSystemError(error) ? reason(error) : String(error) });
     });
+  let short: Error | null = null;
   for (const path of paths.toReversed()) {
     const used = await UsedLength.read(usedLengthOf(path, folders));
+    const saved = used ?? Number(await readFile(lengthOf(path, folders), 'utf8').catch(() => ''));
+    const { size } = await stat(path);
+    if (size < saved) short = keysErrors.shortFile({ file: relative(folders.project, path), size, saved });
     if (used !== 0) yield createReadStream(path, used === null ? {} : { end: used - 1 });
   }
+  if (short !== null && !mayBeGone) throw short;
 }
 
 /** The size of what a step has saved. `savedIn` reports a file that is gone. */

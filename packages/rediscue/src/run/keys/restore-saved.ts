@@ -1,5 +1,6 @@
+import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
-import type { KeyServers, RestoreResult } from '../../data/keys/index.ts';
+import { type KeyServers, keysErrors, type RestoreResult } from '../../data/keys/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { Result } from '../plan/operation.ts';
 import type { Tools } from '../servers/tools.ts';
@@ -28,6 +29,10 @@ export async function restoreSaved(copy: Copy, database: number, restore: Restor
           reply: firstFailure ?? '',
         });
     }
+  }).catch((error: unknown) => {
+    if (!isRediscueError(error) || error.code !== keysErrors.table.shortFile.code) throw error;
+    const why = `only ${plural(total.restored, 'key')} restored. ${error.message}`;
+    throw runErrors.notPossible({ why: `${why}. ${error.hint?.replace(/\.$/, '')}`, instead: null });
   });
   const { restored, left } = total;
   const changed = `${plural(left, 'key')} changed since, and ${left === 1 ? 'stays as it is' : 'stay as they are'}`;

@@ -60,7 +60,10 @@ export async function refuseLockedOutCopies(situation: Situation): Promise<void>
     const source = sourceOf(at);
     const primary = source && endpointAt(situation.view, source);
     if (primary?.value('info') !== undefined)
-      await refuseOnlyCopy({ server: at.subject, primary: primary.subject }, situation.tools);
+      await refuseOnlyCopy(
+        { server: at.subject, primary: primary.subject },
+        { ...situation.tools, target: situation.target },
+      );
   }
 }
 
@@ -78,7 +81,7 @@ async function planFor(
   await replicationPassword(await tools.server(server), primary, file, { ...tools, target });
   const keysOf = async (name: string) => keysIn(await (await tools.server(name)).info());
   const [own, theirs] = [await keysOf(server), await keysOf(primary)];
-  if (!mayDelete) await refuseOnlyCopy({ server, primary }, tools);
+  if (!mayDelete) await refuseOnlyCopy({ server, primary }, { ...tools, target });
   const kept = lastingOf(at, 'masterauth', project);
   const lasting = kept.by === 'server' || (kept.by === 'line' && canRewrite(at) !== false);
   const inFile = 'file' in kept ? `it gets masterauth from ${kept.file}. Change it there` : null;

@@ -4,11 +4,26 @@ import { adminWithPassword } from '../../redis/target/admin.ts';
 import { render, type Target } from '../../redis/target/index.ts';
 import { tlsOptions } from '../../redis/target/tls-options.ts';
 
-/** A command for a server of a run, as a person would type it. */
+/** A command of a step, as a person would type it. A step doesn't know its target, so `withTls` completes it. */
 export const redisCli = (server: string, ...words: string[]): string =>
   ['redis-cli', addressOptions(server), ...words.map(pastable)].join(' ');
 
-/** The same for a command that ends in a secret, so that no list of processes shows it. */
+/** The same for advice, with all that it needs to get in. */
+export const redisCliFor = (target: Target, server: string, ...words: string[]): string =>
+  redisCli(server, ...loginOptions(server, target), ...words);
+
+/** The TLS options that are the same for all servers of a target: an IP address has no server name. */
+export const sharedTlsOptions = (target: Target): string[] => tlsOptions(target, { host: '0.0.0.0' });
+
+/** Adds `sharedTlsOptions` and the server's name to each `redisCli` in a line. */
+export function withTls(line: string, shared: readonly string[]): string {
+  return line.replace(/\bredis-cli -h ('[^']*'|\S+) -p \d+\b(?! --tls)/g, (start, host: string) => {
+    const name = shared.includes('--sni') || /^'?[\d.]+'?$|:/.test(host) ? [] : ['--sni', host];
+    return [start, ...shared.map(quoted), ...name].join(' ');
+  });
+}
+
+/** A command that ends in a secret, so that no list of processes shows it. */
 export const redisCliWithPassword = (server: string, before: string, ...words: string[]): string =>
   `printf '${before}%s' "$NEW_PASSWORD" | ${redisCli(server, '-x', ...words)}`;
 

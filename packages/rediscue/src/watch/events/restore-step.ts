@@ -2,6 +2,7 @@ import { plural } from '../../common/text/plural.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { duration } from '../../common/time/duration.ts';
 import { originOf } from '../../redis/target/index.ts';
+import { intoOwnDatabase } from '../../redis/target/own-database.ts';
 import type { PlannedServer } from '../agent/plan.ts';
 import type { Listing } from '../backups/desk.ts';
 import { targetOf } from '../incidents/next-step.ts';
@@ -32,7 +33,7 @@ export function restoreStep(story: DataLoss, { servers, backups, diagnosis, isCl
   const origins = new Set(servers.flatMap(({ target, targets }) => [originOf(target), ...targets]));
   const isOwn = ({ target }: { target: string }) => origins.has(target);
   const only = database === null || more.length > 0 ? [] : ['--db', String(database)];
-  const to = targetOf(servers, servers[0]?.target.fact.name ?? null) ?? story.group;
+  const to = intoOwnDatabase(targetOf(servers, servers[0]?.target.fact.name ?? null) ?? story.group, database);
   const restore = (...words: string[]) =>
     commandStep(['rediscue', 'backup', 'restore', ...words, ...only, '--to', to].map(quoted).join(' '));
 

@@ -10,6 +10,7 @@ import { countKeys, isSelected } from '../../../data/backup/restore/some-keys.ts
 import { findStrays, strayDocument } from '../../../data/backup/restore/stray-keys.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
 import { keyPattern } from '../../../redis/index.ts';
+import { parseTarget } from '../../../redis/target/index.ts';
 import { mayChangeData } from '../../guard/consent.ts';
 import { evictionFor, refuseShortage } from '../../harms/harms.ts';
 import type { LateWritesReport } from '../../keys/late-writes.ts';
@@ -31,6 +32,11 @@ export interface RestoredKeys {
   lateWrites?: LateWritesReport;
 }
 
+/** The name of a target, or of a stack's folder, says nothing about a database. */
+const hasTypedDatabase = (named: string): boolean =>
+  /:\/\/|:\d+\/\d+$/.test(named) &&
+  parseTarget(named, { kind: 'argument', name: null, place: null }).fact.database !== null;
+
 export async function restoreSomeKeys(
   to: NamedTarget,
   source: RestoreSource,
@@ -43,8 +49,8 @@ export async function restoreSomeKeys(
   const { target } = to;
   const { patterns, prefix, overwrite } = given;
   const { name, database } = target.fact;
-  // Most URLs end in database 0, and mean no more than the server.
-  const into = database || null;
+  // Most URLs end in database 0, and mean no more than the server. Beside one --db, a typed one means that database.
+  const into = database || (given.databases.length === 1 && hasTypedDatabase(to.named) ? database : null);
   if (into !== null && given.databases.length !== 1) {
     const chosen = given.databases.length === 0 ? 'keys of all databases' : 'several --db';
     throw errors.conflictingOptions({

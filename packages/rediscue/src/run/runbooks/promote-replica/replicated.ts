@@ -14,6 +14,7 @@ import { startAsReplica } from '../../operations/replication/start-as-replica.ts
 import type { Operation } from '../../plan/operation.ts';
 import type { Situation } from '../../plan/runbook.ts';
 import { roleFileOf } from '../../saving/mounted-role.ts';
+import { redisCliFor } from '../../servers/by-hand.ts';
 import { textsOf } from '../../servers/server.ts';
 import { sentinelTarget } from '../steps/sentinel-target.ts';
 import { type Promotion, refuseClosed } from './compare.ts';
@@ -73,7 +74,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
     const primary = lasting.get(best.at) ?? called.to;
     await refuseWithSentinels(old.subject, situation);
     // Without CONFIG, only the failover shows that. It is aborted then.
-    if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, tools);
+    if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, situation);
     const from = old.subject;
     return {
       ...about,
@@ -138,7 +139,7 @@ async function refuseWithSentinels(primary: string, situation: Situation): Promi
 }
 
 /** The old primary has to log in to the new one. */
-async function refuseWithoutPassword(from: string, to: string, tools: Situation['tools']): Promise<void> {
+async function refuseWithoutPassword(from: string, to: string, { tools, target }: Situation): Promise<void> {
   const next = await tools.server(to);
   const [user = null] = await next.all([['ACL', 'GETUSER', 'default']]);
   const flags = textsOf(namedFields(user)?.get('flags'));
@@ -147,6 +148,6 @@ async function refuseWithoutPassword(from: string, to: string, tools: Situation[
   if (needsLogin && (await (await tools.server(from)).setting('masterauth')) === '')
     throw runErrors.notPossible({
       why: `${from} has no masterauth, so it couldn't copy ${to}`,
-      instead: `Set it: redis-cli -u redis://${from} CONFIG SET masterauth PASSWORD`,
+      instead: `Set it: ${redisCliFor(target, from, 'CONFIG', 'SET', 'masterauth', 'PASSWORD')}`,
     });
 }

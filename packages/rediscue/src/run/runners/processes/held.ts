@@ -9,7 +9,7 @@ import { text, totalKeys } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
 import type { Loss, Way } from '../../plan/operation.ts';
 import type { PlannedStart } from '../../plan/start.ts';
-import { redisCli } from '../../servers/by-hand.ts';
+import { redisCli, redisCliFor } from '../../servers/by-hand.ts';
 import type { RunServer } from '../../servers/server.ts';
 import { steadily } from '../../servers/steadily.ts';
 import type { Tools } from '../../servers/tools.ts';
@@ -43,7 +43,7 @@ export async function heldBy(server: RunServer): Promise<Held> {
  */
 export async function keepData(
   server: RunServer,
-  tools: Pick<Tools, 'signal' | 'progress'>,
+  tools: Pick<Tools, 'signal' | 'progress'> & Partial<Pick<Tools, 'target'>>,
   loadsLog: boolean | null = null,
 ): Promise<Held> {
   const now = await heldBy(server);
@@ -67,7 +67,7 @@ export async function keepData(
     return now;
   }
   if (now.keys === 0) {
-    await keepEmpty(server, info);
+    await keepEmpty(server, info, tools.target);
     return now;
   }
   tools.progress(`${server.name} saves ${heldText(now)}`);
@@ -89,20 +89,25 @@ export async function keepData(
 }
 
 /** Without save points, a server that was emptied would start with the keys of its last snapshot. */
-async function keepEmpty(server: RunServer, info: ReadonlyMap<string, string>): Promise<void> {
+async function keepEmpty(
+  server: RunServer,
+  info: ReadonlyMap<string, string>,
+  target?: Tools['target'],
+): Promise<void> {
   // Redis 6.2 has neither.
   const [keys, saves] = ['rdb_last_load_keys_loaded', 'rdb_saves'].map((field) => infoNumber(info, field));
   if (keys === 0 && saves === 0) return;
   if (info.get('rdb_changes_since_last_save') === '0' || info.get('role') !== 'master') return;
   if ((await server.setting('save')) !== '') return;
   const calls = await server.call('INFO', 'commandstats');
+  const save = target ? redisCliFor(target, server.name, 'SAVE') : redisCli(server.name, 'SAVE');
   // If a flush was a mistake, the snapshot may be the only copy.
   if (!/cmdstat_flush(all|db):calls=[1-9]/.test(text(calls) ?? '')) await server.call('SAVE');
   else if (keys || saves)
     throw runErrors.notPossible({
       why:
         `${server.name} was flushed, and would load its old snapshot. ` +
-        `Copy that file if you need its keys, then empty it too: ${redisCli(server.name, 'SAVE')}`,
+        `Copy that file if you need its keys, then empty it too: ${save}`,
       instead: null,
     });
 }
