@@ -17,7 +17,10 @@ it('leads to the data from before a server came back empty', async () => {
   const restore = (at: string) =>
     run('restore', 'latest', '--at', at, '--to', `redis://127.0.0.1:${server.port}`, '--dry-run');
 
-  expect((await restore('latest')).stdout).toMatch(/has 100 keys.*rediscue backup timeline/s);
+  expect(await restore('latest')).toMatchObject({
+    status: 2,
+    stderr: expect.stringMatching(/100 keys of .* 0 keys at the end.*rediscue backup timeline/s),
+  });
   expect((await restore('1h ago')).stderr).toMatch(/It has all writes from .* to .*, and from .* to /);
   expect((await run('timeline', `redis://localhost:${server.port}`)).stdout).toContain('started again');
   expect((await run('timeline', 'redis://127.0.0.1:1')).stderr).toContain(`of redis://127.0.0.1:${server.port}`);

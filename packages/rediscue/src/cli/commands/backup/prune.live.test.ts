@@ -18,9 +18,9 @@ afterEach(() => world.end());
 
 const keep = (ageDays: number, more: Parameters<typeof storeBackup>[2] = {}): string =>
   storeBackup(store, ageDays, more);
-/** As on the command line, without a terminal. */
+/** As on the command line, without a terminal. Weekly backups would depend on today's weekday. */
 async function prune(...words: string[]): Promise<Outcome> {
-  const call = readCall(command as unknown as Command, ['--store', store, ...words]);
+  const call = readCall(command as unknown as Command, ['--store', store, '--weekly', '0', ...words]);
   if (call === 'help') throw new Error('help');
   const surroundings = {
     environment: {},
@@ -125,6 +125,7 @@ describe('backup prune', () => {
     expect(kept).toContainEqual({ id: full, because: 'newer ones lack its data', keys: 500 });
     expect([older, full, ...empty, ...other].filter((id) => existsSync(join(store, id)))).toEqual([
       full,
+      empty[0],
       empty[2],
       other[4],
     ]);
