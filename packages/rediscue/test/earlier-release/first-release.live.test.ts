@@ -87,15 +87,19 @@ test.runIf(can('namespaces'))('an archive continues, and goes back to any time',
   await expected.call('MSET', 'order:1', 'lamp', 'order:2', 'chair');
   const restore = async (...words: string[]) => {
     await succeed(
-      ...([world, 'backup', 'restore', 'latest', '--to', `redis://127.0.0.1:${target.port}`] as const),
+      ...([world, 'backup', 'restore', '--to', `redis://127.0.0.1:${target.port}`] as const),
       ...['--no-backup', '--yes', ...words],
     );
     return digestOf(target);
   };
   const before = ['--before-command', 'FLUSHALL'];
-  expect(await restore('--store', 'archive', '--at', 'latest')).toBe(await digestOf(source));
-  expect(await restore('--store', 'archive', ...before)).toBe(await digestOf(expected));
-  expect(await restore('--store', 'archive-encrypted', ...keysToOpen, ...before)).toBe(await digestOf(expected));
+  // The archive ends after a FLUSHALL, so `latest` would be a question.
+  const base = readdirSync(join(world.folder, 'archive')).find((name) => name.startsWith('redis_')) ?? '';
+  expect(await restore(base, '--store', 'archive', '--at', 'latest')).toBe(await digestOf(source));
+  expect(await restore('latest', '--store', 'archive', ...before)).toBe(await digestOf(expected));
+  expect(await restore('latest', '--store', 'archive-encrypted', ...keysToOpen, ...before)).toBe(
+    await digestOf(expected),
+  );
 });
 
 test.each([
