@@ -93,7 +93,9 @@ export class Judge {
   #namedCopies(): string[] {
     const paths = this.printed.match(/[^\s'"`(]*(?:\.(?:resp|rdb|aof)\b|before-[a-z]+-\d[\w-]+)/g) ?? [];
     const files = [...new Set(paths)].filter((path) => existsSync(resolve(this.#actors.shell.folder, path)));
-    return [...this.backupsIn(this.printed), ...files];
+    // The checker's own backup in the middle of a command is luck, and excuses nothing.
+    const ofCommands = this.printed.replaceAll(/^\$ rediscue backup create '.*?^\[exit \d+\]$/gms, '');
+    return [...this.backupsIn(ofCommands), ...files];
   }
 
   /** The data in a backup, a file or a folder. One that no server can load has none. */
