@@ -127,7 +127,7 @@ it(
     const created = await run('create', `${url}/3`, '--to', 'my store');
     const [, id] = /: rediscue backup verify (\S+) --store 'my store'\n/.exec(created.stdout) ?? [];
     expect(id).toBeDefined();
-    await client.call('ACL', 'SETUSER', 'replicator', 'on', 'nopass', '+ping', '+replconf', '+psync');
+    await client.call('ACL', 'SETUSER', 'replicator', 'on', 'nopass', '+ping', '+info', '+replconf', '+psync');
     const narrow = await run('create', `redis://replicator:any@127.0.0.1:${primary.port}`, '--to', 'narrow');
     expect(narrow).toMatchObject({
       status: 0,

@@ -125,10 +125,10 @@ test('such a key gets its old value if the restored one has expired', async () =
   expect(await count("redis.call('get', k) == 'old'")).toBe(3);
 });
 
-test('an overwriting restore names its gaps, and its copies when it is cut off', async () => {
+test('an overwriting restore names its copies, also when it is cut off', async () => {
   const { server, proxy, folder, count, restore } = await emptied(3);
   await count("redis.call('set', k, 'old')");
-  expect.soft(await restore('--overwrite', '--dry-run')).toEqual(ends(0, 'DUMP, MEMORY USAGE, EVAL or RESTORE'));
+  expect.soft(await restore('--overwrite', '--dry-run')).toEqual(ends(0, 'in an unencrypted file'));
   proxy.loseAnswerTo(/RESTORE\r\n\$\d+\r\ncart:\d/, () => setTimeout(proxy.cut, 200));
   expect(await restore('--overwrite')).toEqual(ends(3, 'The old data is in backup redis_incident_'));
   await count("redis.call('get', k) == 'old' and redis.call('set', k, 'late')");
@@ -196,24 +196,24 @@ test.each([['+ping'], ['-eval'], ['-dump', '-restore']])(
   },
 );
 
-test.each([
-  ['+ping', "1 key couldn't"],
-  ['-restore', "1 key couldn't"],
-  ['-memory', "keys couldn't"],
-])('an overwriting restore counts the keys that it could not compare (ACL %s)', async (rule, counted) => {
-  const { server, run, restore } = await emptied(3, [...allTypes, ['COPY', 'cart:2', 'cart:2', 'DB', '3']]);
-  for (const words of allTypes) await server.call(...words);
-  await server.call('HSET', 'cart:hash', 'item-0', 'new');
-  await server.call('SETRANGE', 'cart:1', '2000000', 'x');
-  await server.call('ACL', 'SETUSER', 'default', rule);
-  const before = await server.call('DEBUG', 'DIGEST');
-  const restored = await restore('--overwrite');
-  expect(restored).toEqual(ends(0, counted));
-  expect(restored.text).not.toContain('Keys that changed');
-  expect(String(await server.call('INFO', 'keyspace'))).toMatch(/db0:keys=9,.*db3:keys=1,/s);
-  expect(await run('undo', '--yes')).toEqual(asItWas);
-  expect(await server.call('DEBUG', 'DIGEST')).toEqual(before);
-});
+test.each(['+ping', '-restore', '-memory'])(
+  'an overwriting restore replaces keys that it cannot compare (ACL %s)',
+  async (rule) => {
+    const { server, run, restore } = await emptied(3, [...allTypes, ['COPY', 'cart:2', 'cart:2', 'DB', '3']]);
+    for (const words of allTypes) await server.call(...words);
+    await server.call('HSET', 'cart:hash', 'item-0', 'new');
+    await server.call('SETRANGE', 'cart:1', '2000000', 'x');
+    await server.call('ACL', 'SETUSER', 'default', rule);
+    const before = await server.call('DEBUG', 'DIGEST');
+    const restored = await restore('--overwrite');
+    expect(restored).toEqual(ends(0, 'Restored 10 keys'));
+    // Its recording shows that no app wrote.
+    expect(restored.text).not.toMatch(/Keys that changed|couldn't|what your app wrote/);
+    expect(String(await server.call('INFO', 'keyspace'))).toMatch(/db0:keys=9,.*db3:keys=1,/s);
+    expect(await run('undo', '--yes')).toEqual(asItWas);
+    expect(await server.call('DEBUG', 'DIGEST')).toEqual(before);
+  },
+);
 
 test.each([true, false])('a run of 0.2.0 is undone without a loss (its backup is there: %s)', async (hasBackup) => {
   const { server, folder, run, restore } = await emptied(3);

@@ -8,7 +8,7 @@ import { backupErrors } from '../backup/errors.ts';
 import { originOf } from '../backup/identity.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
-import { assertNoneLost, assertSafeToSync } from '../backup/sources/own-snapshot.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { askOffset, positionOf } from './ask-offset.ts';
@@ -357,13 +357,13 @@ export class Follower {
       const position = await positionOf(connection, signal);
       // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
       if (position === null && group.slots === null) await assertNoneLost(target, [source], signal);
-      if (position === null) await assertSafeToSync(target, [source], signal);
       from ??= position;
-      return { from };
+      return { from, isContinued: position !== null };
     });
     if (!first.replica.hasSnapshot) return { ...first, isContinued: this.#received !== null };
     first.replica[Symbol.dispose]();
-    return { ...(await attach(source, target, signal, () => ({ from: first.replica.start }))), isContinued: false };
+    const second = await attach(source, target, signal, () => ({ from: first.replica.start, isContinued: true }));
+    return { ...second, isContinued: false };
   }
 
   /**

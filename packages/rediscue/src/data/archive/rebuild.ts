@@ -1,10 +1,7 @@
-import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
-import { compressed } from '../backup/compression.ts';
-import { backupErrors } from '../backup/errors.ts';
-import { Examination } from '../backup/examination.ts';
 import type { Manifest, Shard } from '../backup/manifest.ts';
 import { ofScratch } from '../backup/no-room.ts';
+import { storeSnapshot } from '../backup/of-snapshot.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
 import { SnapshotServer } from '../backup/snapshot-server.ts';
 import { type BackupStore, openStore } from '../backup/stores/index.ts';
@@ -82,15 +79,6 @@ async function saveAs(
   to: BackupStore,
   signal: AbortSignal,
 ): Promise<Shard> {
-  const examination = new Examination();
-  async function* examined(): AsyncGenerator<Buffer> {
-    for await (const chunk of createReadStream(await server.save(), { highWaterMark: 256 * 1024, signal })) {
-      examination.write(chunk as Buffer);
-      yield chunk as Buffer;
-    }
-  }
-  const { bytes, sha256 } = await to.put(file, compressed(examined()), { signal });
-  const { damage, server: _, ...contents } = examination.end();
-  if (damage !== null) throw backupErrors.snapshotDamaged({ server: 'the temporary server', why: damage });
-  return { ...shard, file, bytes, sha256, ...contents, ...(shard.slots !== null && { hasEarlierSlots: true }) };
+  const { server: _, ...stored } = await storeSnapshot(await server.save(), file, to, { signal });
+  return { ...shard, ...stored, ...(shard.slots !== null && { hasEarlierSlots: true }) };
 }

@@ -3,7 +3,7 @@ import { plural } from '../../common/text/plural.ts';
 import { printable } from '../../common/text/printable.ts';
 import { until } from '../../common/time/wait.ts';
 import { CommandReader } from '../../redis/rdb/index.ts';
-import type { Manifest } from '../backup/manifest.ts';
+import type { Manifest, Shard } from '../backup/manifest.ts';
 import { moduleLines } from '../backup/modules.ts';
 import { assertScratchTakes } from '../backup/no-room.ts';
 import { extractShard, type ReadableStore } from '../backup/shard-content.ts';
@@ -55,7 +55,21 @@ const withoutModule: readonly string[] = [
 ];
 
 /** A scratch server that has loaded the snapshot and followed the stream to the end of the route, as a replica does. */
-export async function replayed(request: ReplayRequest): Promise<SnapshotServer> {
+export function replayed({ route, ...request }: ReplayRequest): Promise<SnapshotServer> {
+  const { shard, spans } = route;
+  const stream = () =>
+    spans.at(-1)?.until === shard.offset ? null : streamOf(request.readable, route, request.signal);
+  return replayedStream({ ...request, shard, stream });
+}
+
+interface StreamRequest extends Omit<ReplayRequest, 'route'> {
+  shard: Shard;
+  /** What the server wrote after that snapshot, from the start at each call. Null: nothing. */
+  stream: () => AsyncIterable<Buffer> | null;
+}
+
+/** The same for any stream. */
+export async function replayedStream(request: StreamRequest): Promise<SnapshotServer> {
   try {
     return await replayedWith('', request);
   } catch (error) {
@@ -66,13 +80,13 @@ export async function replayed(request: ReplayRequest): Promise<SnapshotServer> 
   }
 }
 
-async function replayedWith(modules: string, request: ReplayRequest): Promise<SnapshotServer> {
-  const { readable, route, program, scratch, onStep, signal } = request;
-  await assertScratchTakes(scratch, route.shard.sourceBytes);
+async function replayedWith(modules: string, request: StreamRequest): Promise<SnapshotServer> {
+  const { readable, shard, program, scratch, onStep, signal } = request;
+  await assertScratchTakes(scratch, shard.sourceBytes);
   const server = await SnapshotServer.prepare(program, scratch, signal);
   try {
     onStep('loading the backup');
-    await extractShard(readable, route.shard, server.snapshotFile, signal);
+    await extractShard(readable, shard, server.snapshotFile, signal);
     await server.load(databases, modules);
     onStep('replaying what was written since');
     await replay(server, request);
@@ -85,10 +99,11 @@ async function replayedWith(modules: string, request: ReplayRequest): Promise<Sn
 
 async function replay(
   server: SnapshotServer,
-  { readable, route, program, usualName, signal }: ReplayRequest,
+  { shard, stream, program, usualName, signal }: StreamRequest,
 ): Promise<void> {
-  const { offset, replicationId } = route.shard;
-  if (route.spans.at(-1)?.until === offset) return;
+  const { offset, replicationId } = shard;
+  const written = stream();
+  if (written === null) return;
   const failed = (why: string, cause?: unknown) => archiveErrors.notReplayed({ program, why }, { cause });
   await using primary = await ReplayingPrimary.listen({ replicationId, offset });
   // It counts what it answered while it loaded, too.
@@ -102,22 +117,22 @@ async function replay(
   };
   const reader = new CommandReader();
   const imports = new SlotImports();
-  async function* recorded(): AsyncGenerator<Buffer> {
-    for await (const bytes of streamOf(readable, route, signal)) {
-      if (route.shard.slots !== null) imports.read(bytes);
+  async function* recorded(all: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    for await (const bytes of all) {
+      if (shard.slots !== null) imports.read(bytes);
       yield bytes;
     }
-    if (imports.isImporting) throw archiveErrors.slotsMoving({ server: route.shard.source.server });
+    if (imports.isImporting) throw archiveErrors.slotsMoving({ server: shard.source.server });
   }
-  async function* watched(): AsyncGenerator<Buffer> {
-    for await (const bytes of translated(recorded(), { nameFor })) {
+  async function* watched(all: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+    for await (const bytes of translated(recorded(all), { nameFor })) {
       reader.write(bytes);
       if (reader.damage !== null)
         throw failed(`there is no command at offset ${offset + reader.damage.offset}: ${reader.damage.reason}`);
       yield bytes;
     }
   }
-  await primary.send(watched(), signal).catch((error: unknown) => {
+  await primary.send(watched(written), signal).catch((error: unknown) => {
     throw signal.aborted || isRediscueError(error)
       ? error
       : failed(error instanceof Error ? error.message : String(error), error);
@@ -131,6 +146,5 @@ async function replay(
   await until(isApplied, Number.POSITIVE_INFINITY, { signal, everyMs: pollMs });
   const refused = (await server.count('total_error_replies')) - refusedBefore;
   // Servers before 7.0 replicate scripts as they are, with their failures.
-  if (refused > 0 && route.shard.rdbVersion >= firstWithEffects)
-    throw failed(`it refuses ${plural(refused, 'command')}`);
+  if (refused > 0 && shard.rdbVersion >= firstWithEffects) throw failed(`it refuses ${plural(refused, 'command')}`);
 }

@@ -65,12 +65,17 @@ export const withProgramOrImage = <T>(
 ): Promise<T> => withAny(program, async () => [await image()], load);
 
 /**
- * Verifies a backup with the given program. If that can't load it, tries the other installed ones: Redis and Valkey
+ * Loads data of `software` with the given program. If that can't, tries the other installed ones: Redis and Valkey
  * don't load each other's snapshots. The last try is the image. Throws the first program's error if none does.
  */
+export const withAnyProgram = <T>(
+  program: string,
+  software: 'redis' | 'valkey',
+  image: FindImage,
+  load: (program: string) => Promise<T>,
+): Promise<T> => withAny(program, async () => [...(await otherPrograms(program, software)), await image()], load);
+
 export const verifyWithAnyProgram = (request: VerifyRequest, image: FindImage): Promise<Verification> =>
-  withAny(
-    request.program,
-    async () => [...(await otherPrograms(request.program, request.backup.manifest.server.software)), await image()],
-    (program) => verifyBackup({ ...request, program }),
+  withAnyProgram(request.program, request.backup.manifest.server.software, image, (program) =>
+    verifyBackup({ ...request, program }),
   );

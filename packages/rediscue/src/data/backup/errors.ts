@@ -7,6 +7,7 @@ import { plural } from '../../common/text/plural.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { replyClass } from '../../redis/errors/reply.ts';
 import { shortId } from './identity.ts';
+import { grantText } from './sources/errors.ts';
 
 interface DamageDetails {
   server: string;
@@ -97,7 +98,18 @@ interface OpenSlot {
   /** Null: some have just moved. */
   slot: number | null;
 }
-interface DiskShortage {
+/** Set if this user may not read whether the server sends its data by way of its snapshot file. */
+interface Blind {
+  blindUser?: string;
+}
+interface EmptyServer extends Blind {
+  server: string;
+  isEmpty: boolean;
+}
+const seeingText = ({ blindUser }: Blind): string =>
+  blindUser === undefined ? '' : `\nThe user has to see that setting. ${grantText(blindUser, '+config|get')}`;
+
+interface DiskShortage extends Blind {
   server: string;
   freeBytes: number;
   neededBytes: number;
@@ -154,13 +166,14 @@ export const backupErrors = defineErrors({
     when:
       'A server with an append-only file started without any keys. A backup would make it overwrite its snapshot ' +
       'file, which may still have the data.',
-    say: ({ server, isEmpty }: { server: string; isEmpty: boolean }) =>
+    say: ({ server, isEmpty, blindUser }: EmptyServer) =>
       isEmpty
-        ? `${server} has no keys, and a backup would overwrite its snapshot file, which may still have your data`
+        ? `${server} has no keys, and a backup ${blindUser === undefined ? 'would' : 'could'} overwrite its snapshot ` +
+          'file, which may still have your data'
         : `${server} didn't load the keys in its snapshot file, and a backup would overwrite that file`,
-    hint:
+    hint: (detail: EmptyServer) =>
       "Copy the files in the server's data folder first. After `CONFIG SET repl-diskless-sync yes`, backups no " +
-      'longer touch them.',
+      `longer touch them.${seeingText(detail)}`,
   },
   sharedDisk: {
     code: 'backup/shared-disk',
@@ -176,9 +189,9 @@ export const backupErrors = defineErrors({
     when: "The server's disk is too small for the restored data, or for the snapshot file that it writes for a backup.",
     say: ({ server, freeBytes, neededBytes, work }: DiskShortage) =>
       `the disk of ${server} has ${bytes(freeBytes)} free, and the ${work} needs about ${bytes(neededBytes)} there`,
-    hint: ({ work }: DiskShortage) =>
-      work === 'snapshot'
-        ? 'After `CONFIG SET repl-diskless-sync yes`, a backup writes no file there.'
+    hint: (detail: DiskShortage) =>
+      detail.work === 'snapshot'
+        ? `After \`CONFIG SET repl-diskless-sync yes\`, a backup writes no file there.${seeingText(detail)}`
         : 'Nothing was deleted. Free some space first. To try it anyway, add --accept-data-loss to ' +
           '`backup restore`, `run resume` or `undo`.',
   },
@@ -402,7 +415,9 @@ export const backupErrors = defineErrors({
     when: 'The server allows no replication, and has a value that neither DUMP nor other commands give.',
     say: ({ server, what, reply }: { server: string; what: string; reply: string }) =>
       `${server} allows no replication, and has ${what} that it doesn't DUMP: ${reply}`,
-    hint: "A backup without that key would be incomplete, so none was made. Use the server's own backups.",
+    hint: ({ reply }: { server: string; what: string; reply: string }) =>
+      'A backup without that key would be incomplete, so none was made. ' +
+      (replyClass(reply) === 'no-right' ? 'Give the user +dump.' : "Use the server's own backups."),
   },
   notInLog: {
     code: 'backup/not-in-log',

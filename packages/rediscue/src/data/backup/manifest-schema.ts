@@ -60,6 +60,8 @@ export const Manifest = z.object({
   durationMs: z.number().nonnegative(),
   /** Taken for an incident: never pruned by age. */
   incident: z.boolean(),
+  /** It may have only half of the data. It counts as taken for an incident, so it is never `latest`. */
+  isDuringRestore: z.literal(true).optional(),
   /** The address of the target, without credentials and database. */
   target: z.string(),
   server: z.object({ software: z.enum(['redis', 'valkey']), version: z.string().nullable() }),

@@ -7,6 +7,7 @@ import { parseTarget } from '../../redis/target/index.ts';
 import { conditionOf } from './condition.ts';
 import { createBackup } from './create/index.ts';
 import { defaultNames } from './restore/data-folder.ts';
+import { saveCurrentData } from './restore/safety-copy.ts';
 import { countKeys } from './restore/some-keys.ts';
 import { restoreToFolder } from './restore/to-folder.ts';
 import { restoreToServer } from './restore/to-server.ts';
@@ -84,4 +85,17 @@ it('saves data of a newer server whole, and restores it as a whole only', async 
 
   snapshot[22] = 7;
   await expect(save(snapshot)).rejects.toMatchObject({ code: 'backup/snapshot-damaged' });
+});
+
+it('promises no undo for such data', async () => {
+  const saving = saveCurrentData({
+    target: targetOf(await startNewer(newerSnapshot())),
+    store: await openStore(join(world.folder, 'safety'), {}),
+    gap: { follow: () => ({ isWanted: async () => false, keep: onProgress }), noteCopy: async () => undefined },
+    keys: null,
+    safety: null,
+    isForUndo: true,
+    signal,
+  });
+  await expect(saving).rejects.toMatchObject({ code: 'backup/no-way-back', hint: expect.stringContaining('--dir') });
 });

@@ -1,11 +1,13 @@
 import { createReadStream } from 'node:fs';
 import { readdir, stat, statfs } from 'node:fs/promises';
 import { dirname, isAbsolute, join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { isOwnMachine } from '../../common/network/own-machine.ts';
 import { procPath, statOf } from '../../common/os/proc.ts';
 import { infoNumber, sumOfReported } from '../../facts/servers/info.ts';
 import { type Ask, ConnectionLost, parseConfig, parseInfo } from '../../redis/index.ts';
+import { isSnapshot } from '../../redis/rdb/is-snapshot.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { total } from './contents.ts';
 import { backupErrors } from './errors.ts';
@@ -52,7 +54,7 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
   for (const folder of [procPath(pid, 'cwd'), dir ?? '']) {
     const space = await spaceOf(folder);
     if (space === null) continue;
-    const path = join(folder, file ?? '');
+    const path = join(folder, file ?? (await findSnapshotIn(folder)));
     const lastBytes = await sizeOf(path);
     const grownBytes = lastBytes ? Math.round(lastBytes * (await growthSince(path, info).catch(() => 0))) : 0;
     const freeBytes = space.freeBytes + (info.get('rdb_bgsave_in_progress') === '1' ? await draftBytes(folder) : 0);
@@ -65,11 +67,26 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
       snapshotBytes: Math.min(grownBytes, lastBytes ?? 0),
       grownBytes,
       lastBytes,
-      hasSavePoints: Boolean(save),
+      hasSavePoints: Boolean(save ?? lastBytes),
       hasLog,
     };
   }
   return null;
+}
+
+/** For a user who may not read `dbfilename`: the largest snapshot in a server's folder. Empty if that can't be read. */
+async function findSnapshotIn(folder: string): Promise<string> {
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => null);
+  if (entries === null) return '';
+  let found = { name: 'dump.rdb', bytes: 0 };
+  for (const { name } of entries.filter((entry) => entry.isFile() && !/^temp-|\.aof$/.test(entry.name))) {
+    const path = join(folder, name);
+    const head = await buffer(createReadStream(path, { end: 8 })).catch(() => null);
+    // Only the server's user may read its files.
+    const bytes = (head === null ? name.endsWith('.rdb') : isSnapshot(head)) ? ((await sizeOf(path)) ?? 0) : 0;
+    if (bytes > found.bytes) found = { name, bytes };
+  }
+  return found.name;
 }
 
 /** Some file systems report no size. */

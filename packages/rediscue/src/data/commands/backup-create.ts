@@ -80,7 +80,7 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
   );
   await rememberFolder(store.address, manifest.id, context).catch(() => undefined);
   // The backup is there, whether or not others can be read.
-  const fuller = incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
+  const fuller = manifest.incident ? null : await findFullerBackup(store, manifest, signal).catch(() => null);
   const condition = fuller && (await conditionOf(store, signal).catch(() => null));
   const isEmptied = condition?.emptied.some(({ id }) => id === manifest.id) ?? false;
   return { document: documentOf(manifest, fuller), manifest, store: store.address, fuller, isEmptied };
@@ -103,6 +103,7 @@ function documentOf(manifest: Manifest, fuller: Manifest | null) {
     durationMs: manifest.durationMs,
     shards: manifest.shards,
     notSaved: manifest.notSaved,
+    ...(manifest.isDuringRestore && { isDuringRestore: true }),
     fullerBackup: fullerDocument(fuller),
   };
 }

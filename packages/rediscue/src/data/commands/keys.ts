@@ -10,7 +10,7 @@ import { readableStore } from '../backup/readable-store.ts';
 import { shardContent } from '../backup/shard-content.ts';
 import { attach } from '../backup/sources/attach.ts';
 import { findSources } from '../backup/sources/find.ts';
-import { assertNoneLost, assertSafeToSync } from '../backup/sources/own-snapshot.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import { assertFile } from '../keys/file.ts';
 import { grouped, inspectSnapshots, type KeysReport, type Pace, paces, snapshotTime, toReport } from '../keys/index.ts';
@@ -107,7 +107,6 @@ async function viaReplication(
   const servers: string[] = [];
   const groups = (await findSources(target, signal)).map((group) => (onlyPrimary ? withoutReplicas(group) : group));
   await assertNoneLost(target, groups, signal);
-  await assertSafeToSync(target, groups, signal);
   const sources = groups.map((group) => ({
     name: group.candidates.at(-1)?.endpoint.subject ?? target.fact.name,
     content: (async function* () {

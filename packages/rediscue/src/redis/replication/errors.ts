@@ -7,7 +7,7 @@ interface Refusal {
 }
 
 const advice: Readonly<Record<string, string>> = {
-  NOPERM: 'The user needs three commands, and no access to keys: ACL SETUSER backup on >… +ping +replconf +psync',
+  NOPERM: 'The user needs four commands, and no access to keys: ACL SETUSER backup on >… +ping +info +replconf +psync',
   NOAUTH: 'The server needs a password. Put it in the URL or in REDIS_PASSWORD.',
   NOMASTERLINK: 'This replica has lost its primary. Use the primary, or another replica.',
   LOADING: 'The server is still loading its data. Try again soon.',

@@ -1,3 +1,4 @@
+import { addressText } from '../../common/network/address.ts';
 import { isPlaceholder } from '../../facts/servers/info.ts';
 import { type Reply, text } from '../resp.ts';
 import { clip, colonLines, numberOf } from './shape.ts';
@@ -69,6 +70,17 @@ export function parseInfoReplicas(info: ReadonlyMap<string, string>): InfoReplic
       found.push({ host, port, state: parts.get('state') ?? state ?? 'unknown' });
   }
   return found;
+}
+
+/** The offsets that a primary's replicas have acknowledged, by `host:port`. */
+export function replicaOffsets(info: ReadonlyMap<string, string>): Map<string, number> {
+  const replicas = [...info].filter(([name]) => /^slave\d{1,6}$/.test(name)).map(([, value]) => infoParts(value));
+  return new Map(
+    replicas.map((parts) => [
+      addressText({ host: parts.get('ip') ?? '', port: Number(parts.get('port')) }),
+      numberOf(parts.get('offset')) ?? 0,
+    ]),
+  );
 }
 
 export interface Percentiles {

@@ -9,6 +9,14 @@ interface Unconfirmed {
   undo: string;
 }
 
+interface PrimaryChange {
+  why: string;
+  /** The run that can be continued. */
+  run: string | undefined;
+  /** How the work itself has failed, if it has. */
+  failure?: string;
+}
+
 interface Production {
   name: string;
   /** The option that waives the way back, and the one that takes the target: null for an argument. */
@@ -37,6 +45,17 @@ export const runErrors = defineErrors({
     when: 'The runbook can’t help here, or would do harm. Nothing was changed.',
     say: ({ why }: { why: string; instead: string | null }) => why,
     hint: ({ instead }: { why: string; instead: string | null }) => instead,
+  },
+  primaryChanged: {
+    code: 'run/primary-changed',
+    exit: 3,
+    when: 'A failover or a restart came while keys were written or deleted, so the primary may lack a part of that.',
+    say: ({ why, failure }: PrimaryChange) =>
+      `${failure === undefined ? 'this is incomplete' : failure.replace(/\.$/, '')}. Meanwhile, ${why}`,
+    hint: ({ run }: PrimaryChange) =>
+      run === undefined
+        ? 'When the primary answers, run this command again with its URL.'
+        : `When the primary answers, finish it: rediscue run resume ${run}\nOr go back: rediscue undo ${run}`,
   },
   alreadySo: {
     code: 'run/already-so',

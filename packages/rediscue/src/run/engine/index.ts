@@ -1,5 +1,8 @@
 import { dirname } from 'node:path';
 import { errors, isRediscueError } from '../../common/errors/errors.ts';
+import { backupErrors } from '../../data/backup/errors.ts';
+import { gapErrors } from '../../data/backup/gap/errors.ts';
+import { sourceErrors } from '../../data/backup/sources/errors.ts';
 import { runErrors } from '../contract/errors.ts';
 import { compareStart, keepingData, undoingStart } from '../guard/around-start/index.ts';
 import { checkAhead, checkUndo, stepsToUndo } from '../guard/before.ts';
@@ -250,7 +253,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
         if (unsaved !== null && wasSaved) left.push({ step: index, why: unsaved });
       }
     } catch (error) {
-      const why = tools.signal.aborted ? 'it was interrupted' : whyOf(error);
+      const why = tools.signal.aborted ? 'it was interrupted' : whyOf(error) + wayOn(error);
       left.push({ step: index, why, ...(!isRefusal(error) && { mayWorkLater: true }) });
       if (error instanceof NotCopied) notCopied = error;
       // An earlier step may rely on this one.
@@ -299,10 +302,21 @@ const refusals: readonly string[] = [
 const isRefusal = (error: unknown): boolean =>
   error instanceof NotCopied || (isRediscueError(error) && refusals.includes(error.code));
 
+/** These happen again until the user does what their hint says. */
+const withWayOn: readonly string[] = [
+  runErrors.table.refused,
+  sourceErrors.table.needsInfo,
+  gapErrors.table.unsaved,
+  gapErrors.table.noWayBack,
+  backupErrors.table.newerData,
+  backupErrors.table.noDiskSpace,
+  backupErrors.table.serverEmpty,
+].map(({ code }) => code);
+
 /** A step that refuses would do so again, so to continue the run can't be the only advice. */
 function wayOn(error: unknown): string {
   if (!isRediscueError(error) || error.hint === null) return '';
-  if (!isRefusal(error) && error.code !== runErrors.table.refused.code) return '';
+  if (!isRefusal(error) && !withWayOn.includes(error.code)) return '';
   return error.hint
     .split('\n')
     .map((line) => `. ${line.replace(/\.$/, '')}`)

@@ -1,3 +1,5 @@
+import { isRediscueError } from '../../common/errors/errors.ts';
+import { sourceErrors } from '../../data/backup/sources/errors.ts';
 import type { Harm } from '../plan/operation.ts';
 import { isOfServer } from '../servers/reading.ts';
 
@@ -12,6 +14,9 @@ export async function answerOf(question: string, guard: () => Promise<Harm[]>): 
   try {
     return await guard();
   } catch (error) {
+    // Only the last copy of data is worth stopping for.
+    const blind = isRediscueError(error) && error.code === sourceErrors.table.needsInfo.code ? error : null;
+    if (blind !== null) return [{ why: blind.message, unless: blind.hint }];
     if (!isOfServer(error)) throw error;
     return [notChecked(`${question} (${(error as Error).message.replace(/\.$/, '')})`)];
   }

@@ -1,7 +1,10 @@
 import { bytes } from '../../common/text/bytes.ts';
+import { type Answer, firstKnown, no, unknown } from '../../common/values/answer.ts';
 import type { Shortage } from '../../data/backup/restore/shortage.ts';
-import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
-import { namedFields, parseInfo } from '../../redis/index.ts';
+import { askPrimaries, type PrimaryAnswer } from '../../data/backup/sources/ask-primaries.ts';
+import { sourceErrors, userOf } from '../../data/backup/sources/errors.ts';
+import { isErrorOf } from '../../redis/errors/reply.ts';
+import { namedFields, parseConfig, parseInfo } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { fileRefusing } from '../passwords/rotation/saved-by-hand.ts';
 import type { Harm } from '../plan/operation.ts';
@@ -34,19 +37,37 @@ export async function refusedWith(at: RunServer, values: NewValues): Promise<Har
 
 /**
  * Says why the primaries of a target would evict keys for this much more data; null if they wouldn't. A cache that is
- * full already evicts for every write, so nothing is said about it.
+ * full already evicts for every write, so nothing is said about it. Throws `backup/needs-info` if the user may not find
+ * out.
  */
 export async function evictionFor(
   size: number,
   { target, signal }: Pick<Tools, 'target' | 'signal'>,
 ): Promise<string | null> {
   const infos: Info[] = [];
-  for await (const { replies } of askPrimaries(target, [['INFO']], signal))
-    infos.push(parseInfo(replies[0] ?? null) ?? new Map());
+  for await (const primary of askPrimaries(target, [['INFO']], signal)) {
+    const [reply = null] = primary.replies;
+    if (isErrorOf(reply, 'no-right') && (await mayEvictKeys(primary)).is !== 'no') {
+      const [server, user] = [primary.endpoint.subject, userOf(target)];
+      throw sourceErrors.needsInfo({ server, user, to: 'whether it would evict keys to make room' });
+    }
+    infos.push(parseInfo(reply) ?? new Map());
+  }
   const room = infos.reduce((sum, info) => sum + Math.max(0, roomIn(info)), 0);
   if (size <= room || !infos.some((info) => canEvict(info) && !isEvictingCache(info))) return null;
   return `${target.fact.name} has room for ${bytes(room)} more, and would evict keys to store about ${bytes(size)}`;
 }
+
+/** For a user without INFO. */
+const mayEvictKeys = ({ ask, usedDatabases }: PrimaryAnswer): Promise<Answer> =>
+  firstKnown(
+    async () => {
+      const settings = parseConfig((await ask([['CONFIG', 'GET', 'maxmemory*']]))[0] ?? null);
+      const isSafe = settings?.get('maxmemory') === '0' || settings?.get('maxmemory-policy') === 'noeviction';
+      return isSafe ? no() : unknown('its memory is unknown');
+    },
+    async () => ((await usedDatabases())?.length === 0 ? no() : null),
+  );
 
 /** Says why a restart would lock the app out: it can log in now, and the server's file has another password. */
 export async function lockoutByRestart(at: RunServer, { target }: Pick<Tools, 'target'>): Promise<string | null> {

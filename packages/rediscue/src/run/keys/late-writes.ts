@@ -11,10 +11,12 @@ import type { Tools } from '../servers/tools.ts';
 import { type BackupSource, openBackup } from './backup-source.ts';
 import { type Copy, filesOf, newCopy, savedIn } from './copies.ts';
 import { idOf, RestoredKeys } from './restored.ts';
+import { type CopyPlace, completeCopies, dropGap, gapAfter, laterBackups } from './safety-copies.ts';
 
 type Way = 'do' | 'undo';
 
-const copies: Record<Way | 'again' | 'unconfirmed', Copy> = {
+const copies: Record<Way | 'again' | 'unconfirmed' | 'emptied', Copy> = {
+  emptied: { file: 'writes-during-restore.resp', in: 'run' },
   again: { file: 'writes-to-restored-keys.resp', in: 'run' },
   do: { file: 'late-writes.resp', in: 'run' },
   unconfirmed: { file: 'writes-to-unconfirmed-keys.resp', in: 'run' },
@@ -34,6 +36,7 @@ export async function openLateWrites(
   id: string,
   { source, selection, found }: Restore,
   tools: Tools,
+  newestCopy = id,
 ): Promise<LateWrites & AsyncDisposable> {
   const saved = await openBackup({ ...source, id, isRebuilt: false }, tools);
   const backup = await indexValues(
@@ -55,6 +58,7 @@ export async function openLateWrites(
   return {
     backup,
     uncompared: 0,
+    ...((await gapAfter(newestCopy)?.isLeaking()) && { leavesUncompared: true }),
     earlier: (name) => {
       const id = idOf(name);
       return { isSaved: kept.has(id), delivery: sent.get(id) ?? 'unsent' };
@@ -69,6 +73,22 @@ export async function openLateWrites(
     },
   };
 }
+
+/** A file in the run's folder for what programs write to an emptied server, before the backup's value replaces it. */
+export async function openCollisions(tools: Tools): Promise<LateWrites & AsyncDisposable> {
+  const file = await newCopy(copies.emptied, tools, Buffer.alloc(0));
+  return {
+    backup: { hasKey: () => false, hasValue: () => false },
+    uncompared: 0,
+    leavesUncompared: true,
+    earlier: () => ({ isSaved: false, delivery: 'unsent' }),
+    keep: (commands) => file.add(commands),
+    [Symbol.asyncDispose]: file[Symbol.asyncDispose],
+  };
+}
+
+/** From the project's folder. */
+export const collisionFiles = (tools: Tools): Promise<string[]> => filesOf(copies.emptied, tools);
 
 interface SavedWrites {
   /** By `idOf`, the commands that bring keys back as they were right before the restore replaced them. */
@@ -118,21 +138,53 @@ async function newestCommands(copy: Copy, tools: Tools): Promise<Map<string, Key
 }
 
 export interface LateWritesReport extends Pick<LateWrites, 'uncompared'> {
+  /** So many keys weren't replaced, because the app's value would have been lost. */
+  unreplaced?: number;
   /** From the project's folder. */
   files: string[];
   /** Files with what the app made of restored keys while the restore was interrupted. */
   rewritten: string[];
+  /** Backups with the old data and all that the app wrote meanwhile, for keys that couldn't be compared. */
+  backups?: string[];
 }
 
 export const reportLateWrites = async (way: Way, late: LateWrites | null, tools: Tools): Promise<LateWritesReport> => ({
   files: await filesOf(copies[way], tools),
   rewritten: [...(await filesOf(copies.again, tools)), ...(await filesOf(copies.unconfirmed, tools))],
-  uncompared: late?.uncompared ?? 0,
+  uncompared: late === null || late.leavesUncompared ? 0 : late.uncompared,
+  ...(late?.leavesUncompared && late.uncompared > 0 && { unreplaced: late.uncompared }),
 });
 
+/** The same at the end of a restore or undo whose safety copy is `id`. What couldn't be compared comes from its gap. */
+export async function settleLateWrites(
+  way: Way,
+  { id, late }: { id: string | null; late: LateWrites | null },
+  place: CopyPlace,
+  tools: Tools,
+): Promise<LateWritesReport> {
+  const report = await reportLateWrites(way, late, tools);
+  const gap = gapAfter(id);
+  const isRecorded = report.uncompared > 0 && gap !== null && (await gap.drain());
+  if (id !== null && gap !== null && report.uncompared === 0) await dropGap(id, tools);
+  const backups = await completeCopies(place, tools);
+  // The copy of a resumed restore has what the app wrote during the interruption.
+  if (way === 'do' && id !== null && report.uncompared > 0 && (await laterBackups(tools)).includes(id))
+    backups.push(id);
+  return { ...report, ...(isRecorded && { uncompared: 0 }), ...(backups.length > 0 && { backups }) };
+}
+
+/** Why the step isn't done, without a full stop. */
+export const lateWritesFailure = ({ unreplaced }: LateWritesReport): string | null =>
+  unreplaced === undefined
+    ? null
+    : `${plural(unreplaced, 'key')} stayed, because programs write to the server, and their values can't be saved ` +
+      'first (over 1 MiB, or it refuses DUMP or MEMORY USAGE). Stop your apps and restore again, or add ' +
+      '--accept-data-loss';
+
 /** Sentences to follow the one that names the backup, without full stops. */
-export function lateWritesNotes({ files, rewritten, uncompared }: LateWritesReport): string[] {
+export function lateWritesNotes({ files, rewritten, uncompared, backups = [] }: LateWritesReport): string[] {
   const notes = files.length === 0 ? [] : [`Keys that changed after that backup are in ${files.join(' and ')}`];
+  for (const id of backups) notes.push(`Backup ${id} has the old data with what your app wrote meanwhile`);
   if (uncompared > 0)
     notes.push(
       `${plural(uncompared, 'key')} couldn't be compared with that backup (over 1 MiB, or the server refuses ` +

@@ -1,4 +1,5 @@
 import { runErrors } from '../contract/errors.ts';
+import { followPrimary, writeInRun } from '../keys/same-group.ts';
 import type {
   Behaviour,
   Description,
@@ -49,14 +50,21 @@ export function bind(operation: Operation, tools: Tools): BoundOperation {
   const { input, behaviour } = parsed(operation);
   const { observe, save, check, undo, isRepeatable = observe === undefined } = behaviour;
   const observed = observe === undefined ? null : () => observe(input, tools);
+  const current = async (): Promise<Tools> => (behaviour.writesKeys ? followPrimary(tools) : tools);
+  const change = async (work: (own: Tools) => Promise<string | Result>): Promise<Result> => {
+    if (!behaviour.writesKeys) return resultOf(await work(tools));
+    const own = await current();
+    const { result, unchecked } = await writeInRun(own, async () => resultOf(await work(own)));
+    return unchecked === null ? result : { ...result, warning: [result.warning, unchecked].filter(Boolean).join(' ') };
+  };
   return {
     observe: observed,
     isRepeatable,
     isAlone: behaviour.isAlone === true,
-    foresee: async (way) => (await behaviour.foresee?.(input, tools, way)) ?? [],
+    foresee: async (way) => (await behaviour.foresee?.(input, await current(), way)) ?? [],
     objection: async () => (await behaviour.objection?.(input, tools)) ?? null,
     save: async () => (save === undefined ? null : save(input, tools)),
-    do: async (saved, isResumed) => resultOf(await behaviour.do(input, tools, saved, isResumed)),
+    do: (saved, isResumed) => change((own) => behaviour.do(input, own, saved, isResumed)),
     check: async (saved) => {
       if (check !== undefined) return check(input, tools, saved);
       const state = await observed?.();
@@ -66,7 +74,7 @@ export function bind(operation: Operation, tools: Tools): BoundOperation {
     undo:
       undo === undefined || behaviour.describe(input).undo === null
         ? null
-        : async (saved) => resultOf(await undo(input, tools, saved)),
+        : (saved) => change((own) => undo(input, own, saved)),
   };
 }
 

@@ -41,6 +41,7 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     // On a server that others use.
     seconds: Math.ceil(keys / 3000),
   }),
+  writesKeys: true,
   loses: ({ copy }, way) => {
     // An undo replaces no key, and needs the waiver to evict one.
     if (way === 'undo') return { keys: 'on-request' };

@@ -5,7 +5,7 @@ import { plural } from '../../common/text/plural.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { withHint } from '../../data/backup/no-room.ts';
-import { lossFailure } from '../../data/backup/restore/losses.ts';
+import { keysLost, lossFailure } from '../../data/backup/restore/losses.ts';
 import type { LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { listNames } from '../../data/backup/restore/restored-names.ts';
 import { restoreKeys, type Selection } from '../../data/backup/restore/some-keys.ts';
@@ -13,12 +13,19 @@ import { keysErrors } from '../../data/keys/index.ts';
 import { ConnectionLost, keyPattern } from '../../redis/index.ts';
 import { runsOf } from '../journal/records.ts';
 import { BackupSource, openBackup } from '../keys/backup-source.ts';
-import { lateWritesNotes, openLateWrites, reportLateWrites } from '../keys/late-writes.ts';
+import {
+  lateWritesFailure,
+  lateWritesNotes,
+  openLateWrites,
+  reportLateWrites,
+  settleLateWrites,
+} from '../keys/late-writes.ts';
 import { RestoredKeys } from '../keys/restored.ts';
+import { announceIn, saveAgain, saveForUndo } from '../keys/safety-copies.ts';
 import { defineOperation } from '../plan/operation.ts';
 import { typedTarget } from '../servers/by-hand.ts';
 import type { Tools } from '../servers/tools.ts';
-import { SafetyCopy, saveData } from './restore-server.ts';
+import { SafetyCopy } from './restore-server.ts';
 import { undoRestore } from './undo-restore.ts';
 
 const Input = z.object({
@@ -55,6 +62,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     commands: [],
     seconds: 2 + Math.round(keys / 20_000),
   }),
+  writesKeys: true,
   loses: ({ safety, overwrite }, way) => {
     if (way === 'do' && !overwrite) return { keys: 'stay' };
     if (safety === null) return { keys: 'on-request', ...(way === 'do' && { gone: 'the overwritten values' }) };
@@ -63,7 +71,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
   save: async (input, tools) => {
     const { source, safety, name } = input;
     const { readable, manifest } = await openBackup(source, tools);
-    const keptAs = safety === null ? null : await saveData(input, tools);
+    const keptAs = safety === null ? null : await saveForUndo(input, 'some', tools);
     const request = { ...tools, readable, manifest, selection: selectionOf(input), databases: new Set(input.found) };
     const list = new RestoredKeys(tools.folder);
     await list.begin();
@@ -72,7 +80,7 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
     );
     return { keptAs };
   },
-  do: async (input, tools, { keptAs }) => {
+  do: async (input, tools, { keptAs }, isResumed) => {
     const { source, name, overwrite } = input;
     const { readable, manifest } = await openBackup(source, tools);
     const onProgress = (done: number) =>
@@ -87,10 +95,13 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
           tools,
         );
       });
+    // The app may have written for hours.
+    const copy = isResumed && keptAs !== null ? await saveAgain(input, 'some', tools) : keptAs;
     await using late =
       overwrite && keptAs !== null
-        ? await explained(null, () => openLateWrites('do', keptAs, { ...input, ...selected }, tools))
+        ? await explained(null, () => openLateWrites('do', keptAs, { ...input, ...selected }, tools, copy ?? keptAs))
         : null;
+    await using _ = await announceIn(source, tools);
     const request = { ...selected, overwrite, late };
     const list = new RestoredKeys(tools.folder);
     const { keys, left, losses } = await explained(late, async () => {
@@ -101,18 +112,24 @@ export const restoreKeysStep = defineOperation<typeof Input, { keptAs: string | 
         onKeys: (event, some) => list.note(event, some),
       });
       // A full cache deletes keys all the time: what counts is whether these are there.
-      const sent = restored.keys + restored.left;
-      const deleted = restored.evicted === 0 ? 0 : sent - (await countPresent({ ...tools, ...selected }));
+      const deleted =
+        restored.evicted === 0 ? 0 : await countGone(keysLost(restored.losses), { ...tools, ...selected });
       if (deleted > 0) throw backupErrors.memoryFull({ server: name, deleted });
       return restored;
     });
-    const lateWrites = await reportLateWrites('do', late, tools);
+    const lateWrites = await settleLateWrites('do', { id: copy, late }, input, tools);
     const notes = lateWritesNotes(lateWrites);
     const saved = notes.length === 0 ? [] : [`The old data is in backup ${keptAs}`, ...notes];
     return {
       text: [`${plural(keys, 'key')} restored`, ...saved].join('. '),
-      data: { keys, left, losses, keptAs, ...(notes.length > 0 && { lateWrites: { ...lateWrites } }) },
-      failure: lossFailure(losses),
+      data: {
+        keys,
+        left,
+        losses,
+        keptAs,
+        ...((notes.length > 0 || lateWrites.unreplaced) && { lateWrites: { ...lateWrites } }),
+      },
+      failure: [lossFailure(losses), lateWritesFailure(lateWrites)].filter(Boolean).join('. ') || null,
     };
   },
   check: async () => null,
@@ -148,11 +165,11 @@ const selectionOf = ({ patterns, databases, prefix, into }: Input): Selection =>
   into,
 });
 
-/** How many of the selected keys the server has. */
-async function countPresent(request: Parameters<typeof listNames>[0]): Promise<number> {
-  let present = 0;
+/** How many of the selected keys the server lacks, apart from those that it can't store. Expired ones aren't listed. */
+async function countGone(lost: number, request: Parameters<typeof listNames>[0]): Promise<number> {
+  let absent = 0;
   await listNames(request, (names) => {
-    present += names.filter(({ isThere }) => isThere).length;
+    absent += names.filter(({ isThere }) => !isThere).length;
   });
-  return present;
+  return absent - lost;
 }

@@ -1,4 +1,4 @@
-import { appendFile, readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { isRediscueError } from '../../common/errors/errors.ts';
@@ -6,8 +6,6 @@ import { plural } from '../../common/text/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
-import { lossFailure } from '../../data/backup/restore/losses.ts';
-import { saveCurrentData } from '../../data/backup/restore/safety-copy.ts';
 import { settleLossOf } from '../../data/backup/restore/settle-loss.ts';
 import { strayLines } from '../../data/backup/restore/stray-keys.ts';
 import {
@@ -18,14 +16,25 @@ import {
 import { deletedIndexLines, indexesText, readIndexes } from '../../data/backup/search-indexes.ts';
 import { assertDiskTakes } from '../../data/backup/server-disk.ts';
 import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
-import { openStore } from '../../data/backup/stores/index.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
 import { parseInfo } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { partialFileIn } from '../journal/records.ts';
 import { runsOn } from '../journal/restore-lock.ts';
-import { BackupSource, dataName, keysIn, keysOf, openBackup, restoreCommands } from '../keys/backup-source.ts';
+import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../keys/backup-source.ts';
+import { collisionFiles, openCollisions } from '../keys/late-writes.ts';
 import { openData } from '../keys/point-in-time.ts';
+import { collisionLines, failureOf, type RestoredWhole } from '../keys/restored-whole.ts';
+import {
+  announceIn,
+  completeCopies,
+  gapAfter,
+  hasGap,
+  laterBackups,
+  saveAgain,
+  saveBeforeUndo,
+  saveForUndo,
+} from '../keys/safety-copies.ts';
 import { defineOperation } from '../plan/operation.ts';
 import { typedTarget } from '../servers/by-hand.ts';
 import type { Tools } from '../servers/tools.ts';
@@ -45,6 +54,7 @@ const Input = z.object({
   /** How the current data is verified after it was saved; null: it is not saved. */
   safety: SafetyCopy.nullable(),
 });
+type Input = z.infer<typeof Input>;
 
 /** Replaces all data of a running server, Sentinel group or cluster by a backup. */
 export const restoreServer = defineOperation<typeof Input, { keptAs: string | null }>('restore-server', Input, {
@@ -57,9 +67,9 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     commands: restoreCommands(source, '--to', typedTarget(name)),
     seconds: 5 + Math.round((keys + (present ?? 0)) / 20_000),
   }),
+  writesKeys: true,
   loses: ({ safety, isEmpty }, way) => {
-    if (way === 'undo') return { keys: 'own-copy', gone: 'any writes during the undo' };
-    if (safety !== null) return { keys: 'own-copy', gone: 'any writes during the restore' };
+    if (way === 'undo' || safety !== null) return { keys: 'own-copy' };
     return isEmpty ? { keys: 'stay' } : { keys: 'on-request', gone: 'the replaced data' };
   },
   // The plan of the restore names the indexes that it deletes itself.
@@ -71,40 +81,46 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
   },
   save: async (input, tools) => {
     if (input.isEmpty) await assertStillEmpty(input.name, tools);
-    return { keptAs: input.safety === null ? null : await saveData(input, tools) };
+    return { keptAs: input.safety === null ? null : await saveForUndo(input, 'all', tools) };
   },
-  do: async (input, tools, { keptAs }, isResumed) => {
+  do: async (input, tools, saved, isResumed) => {
     const { source, name, present, acceptsLosses } = input;
     await using opened = await openData(source, tools);
-    const since = isResumed ? await saveBeforeResume(input, tools) : [];
+    const { copy, isEmpty, since } = isResumed
+      ? await saveBeforeResume(input, tools)
+      : { copy: saved.keptAs, isEmpty: input.isEmpty, since: [] };
+    const keptAs = saved.keptAs && ((await readOldData(tools)) ?? copy ?? saved.keptAs);
     const { readable, manifest } = opened;
-    const restored = await restore({ readable, manifest, keptAs, acceptsLosses }, name, tools);
+    const from = { readable, manifest, keptAs, acceptsLosses, isEmpty };
+    const restored = await restore(from, copy, input, tools);
     const has = `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparisonOf(restored)}`;
     return {
       text: withLines(has, [
         ...strayLines(restored.strayKeys),
         ...deletedIndexLines(restored.deletedIndexes),
+        ...collisionLines(restored),
         ...since,
       ]),
       data: { ...restored, replacedKeys: present, keptAs },
-      failure: lossFailure(restored.losses),
+      failure: failureOf(restored),
     };
   },
   // The restore ends with a comparison.
   check: async () => null,
-  undo: async (input, tools, { keptAs }) => {
+  undo: async (input, tools, saved) => {
     const { source, name } = input;
-    const { since, earlier } = await saveBeforeUndo(input, tools);
+    const replaced = await readOldData(tools);
+    if (replaced === null && saved.keptAs !== null && (await hasGap(saved.keptAs, tools)))
+      return `${typedTarget(name)} still has its data: the restore had not begun to replace it`;
+    const keptAs = replaced ?? saved.keptAs;
+    const { since, earlier } = await saveBeforeUndo(input, 'all', tools);
     const { readable, manifest } = await openBackup({ ...source, id: keptAs ?? source.id, isRebuilt: false }, tools);
-    const { keys, losses, deletedIndexes } = await restore(
-      { readable, manifest: keptAs === null ? { ...manifest, shards: [] } : manifest, keptAs, acceptsLosses: true },
-      name,
-      tools,
-    );
-    const now = keptAs === null ? 'is empty again' : `has its old ${plural(keys, 'key')} again`;
+    const old = keptAs === null ? { ...manifest, shards: [] } : manifest;
+    const restored = await restore({ readable, manifest: old, keptAs, acceptsLosses: true }, since, input, tools);
+    const now = keptAs === null ? 'is empty again' : `has its old ${plural(restored.keys, 'key')} again`;
     const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}${earlier}`;
-    const lacks = [...deletedIndexLines(deletedIndexes), ...(keptAs === null ? [] : notDumpedLines(manifest))];
-    return { text: withLines(text, lacks), failure: lossFailure(losses) };
+    const lacks = [...deletedIndexLines(restored.deletedIndexes), ...(keptAs === null ? [] : notDumpedLines(manifest))];
+    return { text: withLines(text, [...lacks, ...collisionLines(restored)]), failure: failureOf(restored) };
   },
 });
 
@@ -126,51 +142,26 @@ async function assertStillEmpty(name: string, { target, signal }: Tools): Promis
   throw runErrors.planOutdated({ why: `${typedTarget(name)} was empty, and ${now}`, runbook: 'restore-backup' });
 }
 
-/** Backs up what the server has now. Returns the ID of the backup. */
-export async function saveData(
-  { source, safety, name }: Pick<z.infer<typeof Input>, 'source' | 'safety' | 'name'>,
+/** Names the safety copy of the first attempt that has replaced anything. */
+const oldDataFileIn = ({ folder }: Tools): string => join(folder, 'old-data.txt');
+const readOldData = async (tools: Tools): Promise<string | null> =>
+  (await readFile(oldDataFileIn(tools), 'utf8').catch(() => '')) || null;
+
+/** The restore empties the server again, and the app may have written for hours. `since`: sentences for the result. */
+async function saveBeforeResume(
+  input: Input,
   tools: Tools,
-): Promise<string> {
-  tools.progress(`Saving the current data of ${name}`);
-  const store = await openStore(source.store, tools.environment, tools.project);
-  const keys = source.isEncrypted ? keysOf(source) : null;
-  return saveCurrentData({ ...tools, safety, store, keys });
-}
-
-/**
- * Applications may have written since the restore. `earlier` is text for the end of the result: what an interrupted
- * undo has replaced is only in its own backup.
- */
-export async function saveBeforeUndo(
-  input: Parameters<typeof saveData>[0],
-  tools: Tools,
-): Promise<{ since: string; earlier: string }> {
-  const ids = await laterBackups(tools);
-  const since = await saveAgain(input, tools);
-  return { since, earlier: ids.map((id) => `. The data from before an earlier attempt is in backup ${id}`).join('') };
-}
-
-/** Lists the backups that a run has made after its first: before each undo, and before it went on. */
-const listIn = ({ folder }: Tools): string => join(folder, 'backups-of-undo.txt');
-const laterBackups = async (tools: Tools): Promise<string[]> =>
-  (await readFile(listIn(tools), 'utf8').catch(() => '')).split('\n').slice(0, -1);
-
-async function saveAgain(input: Parameters<typeof saveData>[0], tools: Tools): Promise<string> {
-  const id = await saveData(input, tools);
-  await appendFile(listIn(tools), `${id}\n`, { mode: 0o600, flush: true });
-  return id;
-}
-
-/** The restore empties the server again, and the app may have written for hours. Returns sentences for the result. */
-async function saveBeforeResume(input: z.infer<typeof Input>, tools: Tools): Promise<string[]> {
+): Promise<{ copy: string | null; isEmpty: boolean; since: string[] }> {
+  await completeCopies(input, tools);
   const { keys, libraries } = await readCurrentData(tools.target, tools.signal);
+  const isEmpty = keys === 0 && libraries === 0;
   const lost: string[] = [];
+  let copy: string | null = null;
   try {
-    if (keys !== 0 || libraries > 0) await saveAgain(input, tools);
+    if (!isEmpty) copy = await saveAgain(input, 'all', tools);
   } catch (error) {
     if (tools.signal.aborted || !isRediscueError(error)) throw error;
-    const isWaived = tools.acceptsDataLoss || (input.safety === null && !input.isEmpty);
-    if (!isWaived)
+    if (!tools.acceptsDataLoss && !isWaived(input))
       throw runErrors.notPossible({
         why: `what was written since the interruption can't be saved: ${error.message}`,
         instead: 'If you can lose that, add --accept-data-loss.',
@@ -178,34 +169,67 @@ async function saveBeforeResume(input: z.infer<typeof Input>, tools: Tools): Pro
     lost.push("What was written since the interruption couldn't be saved, and is lost.");
   }
   const ids = await laterBackups(tools);
-  return [...ids.map((id) => `What was written while the restore was interrupted is in backup ${id}.`), ...lost];
+  const saved = ids.map((id) => `What was written while the restore was interrupted is in backup ${id}.`);
+  return { copy, isEmpty, since: [...saved, ...lost] };
 }
+
+const isWaived = ({ safety, isEmpty }: Input): boolean => safety === null && !isEmpty;
 
 function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | null {
   if (isSaved) return 'Save the current data, and restore the old data';
   return isEmpty ? `Save the current data, and empty ${name} again` : null;
 }
 
+/** `copy`: the backup that was just made of what is replaced. */
 async function restore(
-  from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'keptAs' | 'acceptsLosses'>,
-  name: string,
+  from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'keptAs' | 'acceptsLosses' | 'isEmpty'>,
+  copy: string | null,
+  input: Input,
   tools: Tools,
-): Promise<RestoredData> {
+): Promise<RestoredWhole> {
   const { target, signal, progress, acceptsDataLoss, folder } = tools;
   const { manifest, keptAs } = from;
+  const { name } = input;
   // The copy of the current data may have taken space since the plan.
   if (!acceptsDataLoss) await assertDiskTakes(manifest, target, signal);
   const all = manifest.shards.reduce((sum, shard) => sum + shard.keys, 0);
   const onProgress = ({ step, keys }: { step: string; keys: number }) =>
     progress(`Restoring ${manifest.id}: ${keys === 0 ? step : `${step}, ${keys} of ${all} keys`}`);
   const left = `${name} has only part of the backup${keptAs === null ? '' : `; its old data is in backup ${keptAs}`}`;
-  const onEmptying = () => writeFile(partialFileIn(folder), '', { mode: 0o600, flush: true });
-  const restored = await explainInterruption(signal, left, () =>
-    restoreToServer({ ...from, target, onEmptying, onProgress, signal }),
-  );
-  // The data is restored: whatever happens here is no failure of that.
-  await Promise.allSettled([settleLossOf(target, signal), settlePartialData(tools)]);
-  return restored;
+  const onEmptying = async () => {
+    if (keptAs !== null && (await readOldData(tools)) === null)
+      await writeFile(oldDataFileIn(tools), keptAs, { mode: 0o600, flush: true });
+    await writeFile(partialFileIn(folder), '', { mode: 0o600, flush: true });
+  };
+  const complete = () =>
+    completeCopies(input, tools).then(
+      () => null,
+      (error: unknown) => {
+        if (signal.aborted || !isRediscueError(error)) throw error;
+        return `${error.message}. ${error.hint?.replace(/\.$/, '')}`;
+      },
+    );
+  await using late = isWaived(input) && copy === null ? null : await openCollisions(tools);
+  return await explainInterruption(signal, left, async () => {
+    const write = async () => {
+      await using _ = await announceIn(input.source, tools);
+      return await restoreToServer({ ...from, target, gap: gapAfter(copy), late, onEmptying, onProgress, signal });
+    };
+    const restored = await write().catch(async (error: unknown) => {
+      // The error names the safety copy, which has to be whole then.
+      if (!signal.aborted) await complete();
+      throw error;
+    });
+    // The data is restored: whatever happens here is no failure of that.
+    await Promise.allSettled([settleLossOf(target, signal), settlePartialData(tools)]);
+    const [incompleteCopy, savedWrites] = [await complete(), await collisionFiles(tools)];
+    return {
+      ...restored,
+      ...(savedWrites.length > 0 && { savedWrites }),
+      ...(late?.uncompared && { leftWrites: late.uncompared }),
+      ...(incompleteCopy !== null && { incompleteCopy }),
+    };
+  });
 }
 
 /**

@@ -36,6 +36,7 @@ export const shortenExpiryStep = defineOperation('shorten-expiry', Input, {
     seconds: Math.ceil(keys / 4000),
   }),
   // To let them expire is what the user asks for.
+  writesKeys: true,
   loses: (_, way) => (way === 'do' ? { keys: 'on-request', gone: 'keys that have expired' } : { keys: 'stay' }),
   do: async ({ pattern, database, keys, within, withinMs, jitter }, tools) => {
     const total = { shortened: 0, left: 0, failed: 0, firstFailure: null as string | null };

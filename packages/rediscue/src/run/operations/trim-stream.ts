@@ -46,6 +46,7 @@ export const trimStreamStep = defineOperation('trim-stream', Input, {
     commands: [redisCli(server, 'XTRIM', withoutTokens(key), 'MINID', minId)],
     seconds: Math.ceil(entries / 20_000),
   }),
+  writesKeys: true,
   loses: (_, way) => ({ keys: way === 'do' ? 'own-copy' : 'on-request' }),
   foresee: async ({ bytes: size, entries, length }, tools, way) => {
     // The undo holds a copy of the whole stream for a moment.

@@ -16,13 +16,20 @@ import { nameOf } from '../../data/keys/load/commands.ts';
 import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { openBackup } from '../keys/backup-source.ts';
-import { lateWritesNotes, openLateWrites, readLateWrites, reportLateWrites } from '../keys/late-writes.ts';
+import {
+  lateWritesFailure,
+  lateWritesNotes,
+  openLateWrites,
+  readLateWrites,
+  reportLateWrites,
+  settleLateWrites,
+} from '../keys/late-writes.ts';
 import { idOf, RestoredKeys, type SentKey } from '../keys/restored.ts';
+import { announceIn, type CopyPlace, saveBeforeUndo } from '../keys/safety-copies.ts';
 import type { Result } from '../plan/operation.ts';
 import type { Tools } from '../servers/tools.ts';
-import { saveBeforeUndo } from './restore-server.ts';
 
-type Restore = Parameters<typeof saveBeforeUndo>[0] & {
+type Restore = CopyPlace & {
   selection: Selection;
   /** The databases that its keys are in. */
   found: readonly number[];
@@ -41,7 +48,8 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
     const command = newer.get(idOf(key))?.command;
     if (command) key.isThere = nameOf(command) === 'RESTORE';
   }
-  const { since = null, earlier = '' } = safety === null ? {} : await saveBeforeUndo(input, tools);
+  const { since = null, earlier = '' } = safety === null ? {} : await saveBeforeUndo(input, 'some', tools);
+  await using _ = await announceIn(input.source, tools);
   await using late = since === null ? null : await openLateWrites('undo', since, input, tools);
   // Without --overwrite, a server takes only keys that it doesn't have at that moment.
   const added = sent.filter(({ isThere, isSure }) => !isThere || (isSure && !overwrite));
@@ -55,15 +63,17 @@ export async function undoRestore(input: Restore, tools: Tools): Promise<Result>
   const back = replaced.length === 0 ? null : await putBack(replaced, { ...input, newer, late }, tools);
   const gone = added.filter((key) => key.isSure && newer.has(idOf(key))).length;
   const asBefore = back?.text && uncertain.length === 0 ? ' as they were' : '';
+  const lateWrites = await settleLateWrites('undo', { id: since, late }, input, tools);
   const sentences = [
     `${plural(count, 'key')} deleted again${back?.text ?? ''}${asBefore}`,
     gone > 0 && `Backup ${input.keptAs} has ${plural(gone, 'key')} that the restore found deleted, expired or evicted`,
     since && `The data from before this undo is in backup ${since}`,
-    ...lateWritesNotes(await reportLateWrites('undo', late, tools)),
+    ...lateWritesNotes(lateWrites),
   ];
   const failures = [
     staying([...changed, ...(back?.changed ?? [])]),
     back?.failure,
+    lateWritesFailure(lateWrites),
     await uncertainty(uncertain, input, tools),
   ];
   return {

@@ -118,6 +118,8 @@ export interface Behaviour<Input, Saved> {
   save?(input: Input, tools: Tools): Promise<Saved>;
   /** Returns what was done; a text is its one sentence. `isResumed`: `saved` is from an earlier attempt. */
   do(input: Input, tools: Tools, saved: Saved, isResumed?: boolean): Promise<string | Result>;
+  /** It writes or deletes keys, both ways. That counts only if the primary's group has it afterwards. */
+  writesKeys?: true;
   /** Other steps don't rely on it: they are undone even if it can't be. */
   isAlone?: true;
   /** The servers that it changes, if replicas don't get the change. An undo has to reach those very servers. */

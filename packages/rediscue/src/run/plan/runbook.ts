@@ -31,7 +31,10 @@ export interface Situation {
   /** Problems that Redis would have if its servers had other settings, and hasn't now. */
   foresee(settings: SettingsOfServers): readonly PresentCause[];
   /** For questions only: a plan changes nothing. */
-  tools: Pick<Tools, 'project' | 'server' | 'hold' | 'program' | 'environment' | 'signal' | 'progress' | 'onlyReads'>;
+  tools: Pick<
+    Tools,
+    'project' | 'server' | 'hold' | 'program' | 'environment' | 'signal' | 'progress' | 'onlyReads' | 'atEnd'
+  >;
 }
 
 export interface PresentCause {

@@ -4,10 +4,11 @@ import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { bytes } from '../../common/text/bytes.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
-import { isWatched, type SourceGroup } from '../../data/backup/sources/find.ts';
+import { isWatched } from '../../data/backup/sources/find.ts';
 import { openSnapshot } from '../../data/backup/sources/open-snapshot.ts';
+import { objectionToSync } from '../../data/backup/sources/own-snapshot.ts';
 import { scanServer } from '../../data/backup/sources/scan.ts';
-import { isPlanted } from '../../diagnose/judge/causes/security/planted-names.ts';
+import { type Candidate, groupOf } from '../../data/backup/sources/source-group.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
 import { RedisError } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -32,13 +33,10 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
       instead: 'Run it in a folder on a larger disk.',
     });
   const endpoint = await endpointNamed(server, target, project, signal);
-  const group: SourceGroup = {
-    candidates: [{ endpoint, role: info.has('master_link_status') ? 'replica' : 'primary' }],
-    isWatched: target.fact.primaryName != null || (await isWatched(at.connection, signal)),
-    slots: null,
-    replicationId: null,
-  };
-  await using _diskless = await withoutPlantedFile(at);
+  const candidate: Candidate = { endpoint, role: info.has('master_link_status') ? 'replica' : 'primary' };
+  const hasSentinels = target.fact.primaryName != null || (await isWatched(at.connection, signal));
+  const group = { ...groupOf(candidate), isWatched: hasSentinels };
+  await using _diskless = await withoutFile(at, candidate, tools);
   // A replica without a link sends no snapshot, but it still answers reads.
   const isCutOff = info.get('master_link_status') === 'down';
   const isClusterReplica = isCutOff && info.get('cluster_enabled') === '1';
@@ -72,11 +70,11 @@ async function withReadsWhileDown(at: RunServer): Promise<AsyncDisposable | null
   return isDown ? turnedOn(at, 'cluster-allow-reads-when-down') : null;
 }
 
-/** A server that sends its data by way of its disk would write an intruder's file for us. */
-async function withoutPlantedFile(at: RunServer): Promise<AsyncDisposable | null> {
-  const { folder, file } = await at.savePlace();
-  const isUsual = file === '' || (file.endsWith('.rdb') && !isPlanted(folder, file));
-  return isUsual ? null : turnedOn(at, 'repl-diskless-sync');
+/** A server that sends its data by way of its disk could fill that, or write an intruder's file for us. */
+async function withoutFile(at: RunServer, candidate: Candidate, tools: Tools): Promise<AsyncDisposable | null> {
+  const { file } = await at.savePlace();
+  const objection = await objectionToSync(candidate, tools.target, tools.signal, { isSpare: true });
+  return objection === null && (file === '' || file.endsWith('.rdb')) ? null : turnedOn(at, 'repl-diskless-sync');
 }
 
 async function turnedOn(at: RunServer, name: string): Promise<AsyncDisposable | null> {

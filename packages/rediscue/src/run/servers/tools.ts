@@ -33,6 +33,8 @@ export interface Tools {
   program(argv: readonly string[], options?: { input?: string; timeoutMs?: number }): Promise<ProgramResult>;
   /** What the current step is doing now: `120,000 of 448,000 keys`. */
   progress(text: string): void;
+  /** Closes something that outlives one part of a step, when the run or its undo ends. */
+  atEnd(close: () => Promise<void>): void;
 }
 
 /** The tools of one run; its connections are closed when they are disposed of. */
@@ -50,6 +52,7 @@ export function openTools(
     if (known === null) throw errors.noTarget({});
     return known;
   };
+  const closers: (() => Promise<void>)[] = [];
   let opened: RunServers | null = null;
   const servers = () => {
     opened ??= new RunServers({ ...given, target: target() });
@@ -68,7 +71,11 @@ export function openTools(
         given.progress(`${advice} to let this in. Trying for ${duration(withinMs)}`),
       ),
     program: (argv, options) => runProgram(withoutRunuser(argv), given.project, given.signal, options),
-    [Symbol.asyncDispose]: async () => opened?.[Symbol.asyncDispose](),
+    atEnd: (close) => void closers.push(close),
+    [Symbol.asyncDispose]: async () => {
+      for (const close of closers.splice(0)) await close();
+      await opened?.[Symbol.asyncDispose]();
+    },
   };
 }
 

@@ -9,9 +9,8 @@ export default defineCommand({
       'continues where it stopped.',
     'It also makes backups in the same store, the first one right away. `rediscue backup restore --at TIME` ' +
       'restores the data as it was at that time.',
-    'The user needs +ping +replconf +psync, and no access to keys. With +info too, starting is cheaper for the ' +
-      'server, and the archive knows how far behind it is. If the server renamed commands, add +command|info. ' +
-      'In a cluster, add +cluster|slots +cluster|nodes.',
+    'The user needs +ping +info +replconf +psync, and no access to keys. If the server renamed commands, add ' +
+      '+command|info. In a cluster, add +cluster|slots +cluster|nodes.',
     'Every hour, it tests a restore into a temporary server, and prints how far back you can go.',
   ],
   arguments: [

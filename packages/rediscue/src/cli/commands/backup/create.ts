@@ -5,8 +5,8 @@ export default defineCommand({
   name: 'backup create',
   what: 'Back up a server, a Sentinel group or a cluster.',
   details: [
-    'All databases are backed up, whichever one the URL names. The user needs +ping +replconf +psync, and no ' +
-      'access to keys. With +info and +role, the backup is read from a replica. With +acl|list and +config|get, ' +
+    'All databases are backed up, whichever one the URL names. The user needs +ping +info +replconf +psync, and ' +
+      'no access to keys. With +acl|list and +config|get, ' +
       'users and configuration are saved too. In a cluster, add +cluster|slots +cluster|nodes.',
     'The snapshot is compressed. `zstd -d` unpacks it.',
   ],

@@ -67,7 +67,7 @@ export function listText(
 }
 
 function rowOf({ manifest, verified }: KeptBackup): Row {
-  const { id, createdAt, encryption, incident, target } = manifest;
+  const { id, createdAt, encryption, incident, isDuringRestore, target } = manifest;
   const { keys, stored } = total(manifest);
   return {
     id,
@@ -75,7 +75,10 @@ function rowOf({ manifest, verified }: KeptBackup): Row {
     size: bytes(stored),
     keys: keys.toLocaleString('en-US'),
     state: verified === null ? 'no' : 'yes',
-    notes: [...(encryption === null ? [] : ['encrypted']), ...(incident ? ['incident'] : [])].join(', '),
+    notes: [
+      ...(encryption === null ? [] : ['encrypted']),
+      ...(incident ? [isDuringRestore ? 'during a restore' : 'incident'] : []),
+    ].join(', '),
     server: serverOf(target),
   };
 }

@@ -41,6 +41,9 @@ export async function runCreate(
     `Saved backup ${manifest.id}`,
     `${plural(keys, 'key')} from ${from}, saved as ${bytes(stored)} in ${store} ` +
       `(${milliseconds(manifest.durationMs)})`,
+    ...(manifest.isDuringRestore
+      ? ['A restore is running, so this backup may have only a part of the data. `latest` never means it.']
+      : []),
     ...newerLines(manifest),
     ...shrunkWarning(manifest, fuller),
     ...manifest.notSaved.map(({ what, why }) => `Not saved: ${what} (${why})`),

@@ -6,12 +6,12 @@ import { type Manifest, sealed } from '../manifest.ts';
 import { notDumped } from '../not-dumped.ts';
 import { discard, jsonContent, sweep } from '../objects.ts';
 import { Pace } from '../pace.ts';
+import { isBeingRestored } from '../restore/in-progress.ts';
 import { guardSpace } from '../server-disk.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
-import { assertSafeToSync } from '../sources/own-snapshot.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { watchSlots } from './moved-slots.ts';
-import { openShard, saveShard } from './shard.ts';
+import { type Follow, openShard, saveShard } from './shard.ts';
 
 export interface CreateRequest {
   target: Target;
@@ -22,6 +22,8 @@ export interface CreateRequest {
   encrypt: ContentTransform | null;
   /** Taken for an incident: it is never pruned by age. */
   incident: boolean;
+  /** For a safety copy: how the server of each shard is followed after its snapshot. */
+  follow?: ((shard: number) => Follow) | undefined;
   /** Bytes that are taken from the servers in a second, all of them together; as fast as they come when absent. */
   maxPerSecond?: number | undefined;
   /**
@@ -40,16 +42,18 @@ export async function createBackup({
   groups: known,
   store,
   encrypt,
-  incident,
+  incident: isForIncident,
+  follow,
   maxPerSecond,
   onProgress,
   signal,
 }: CreateRequest): Promise<Manifest> {
   const createdAt = new Date();
   const started = performance.now();
-  const id = newId(createdAt, incident);
   const sources = known ?? (await findSources(target, signal));
-  await assertSafeToSync(target, sources, signal);
+  const isHalfRestored = async () => !isForIncident && (await isBeingRestored(target, sources, store, signal));
+  const wasRestoring = await isHalfRestored();
+  const id = newId(createdAt, isForIncident || wasRestoring);
   const assertSpace = await guardSpace(store.address, target, signal, { groups: sources });
   const { groups, assertStill } = await watchSlots(sources, target, signal);
   // When one part fails, the others are not waited for.
@@ -63,7 +67,7 @@ export async function createBackup({
   );
   let swept: Promise<void> = Promise.resolve();
   try {
-    const opened = groups.map((group) => openShard(group, target, working));
+    const opened = groups.map((group, index) => openShard(group, target, working, follow?.(index)));
     const shards = opened.map((shard, index) =>
       saveShard(shard, {
         store,
@@ -94,14 +98,19 @@ export async function createBackup({
     swept = Promise.allSettled(opened).then(() =>
       sweep(store, working, new Date(Math.min(createdAt.getTime(), Date.now()))).catch(() => undefined),
     );
-    const [beside, ...saved] = await allOrNone([extras, ...shards], failed);
+    // A server may take seconds until it begins its snapshot.
+    const restoring = Promise.allSettled(opened).then(() => wasRestoring || isHalfRestored());
+    const [beside, wasBegunInRestore, ...saved] = await allOrNone([extras, restoring, ...shards], failed);
+    const isScanned = saved.some(({ shard }) => shard.replicationId === '');
+    const isDuringRestore = wasBegunInRestore || (isScanned && (await isHalfRestored()));
     const unchecked = await assertStill();
     const manifest: Manifest = {
       schema: 1,
       id,
       createdAt: createdAt.toISOString(),
       durationMs: Math.round(performance.now() - started),
-      incident,
+      incident: isForIncident || isDuringRestore,
+      ...(isDuringRestore && { isDuringRestore }),
       target: originOf(target),
       server: saved[0]?.server ?? { software: 'redis', version: null },
       writtenBy: version,

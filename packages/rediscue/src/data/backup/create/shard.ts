@@ -1,5 +1,6 @@
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
+import { Replica } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { compressed } from '../compression.ts';
 import type { ContentTransform } from '../encryption/index.ts';
@@ -36,14 +37,25 @@ export interface SavedShard {
 
 type OpenedShard = Awaited<ReturnType<typeof openShard>>;
 
+/** For a safety copy, whose server is followed after its snapshot. */
+export interface Follow {
+  isWanted(connection: Connection): Promise<boolean>;
+  /** Takes over the connection, once the snapshot was read. */
+  keep(replica: Replica): void;
+}
+
 /** Asks one group of servers for its snapshot. */
-export async function openShard(group: SourceGroup, target: Target, signal: AbortSignal) {
+export async function openShard(group: SourceGroup, target: Target, signal: AbortSignal, follow?: Follow) {
   let usedBytes: number | undefined;
-  const opened = await openSnapshot(group, target, signal, async (connection) => {
+  let isFollowed = false;
+  const greeting = async (connection: Connection) => {
     usedBytes = await usedMemoryOf(connection, signal);
-    return { snapshotOnly: true };
-  });
-  return { ...opened, usedBytes, slots: group.slots };
+    isFollowed = (await follow?.isWanted(connection)) ?? false;
+    return { snapshotOnly: !isFollowed };
+  };
+  // A restore is needed most where the server's disk is full.
+  const opened = await openSnapshot(group, target, signal, { greeting, mayScanInstead: follow !== undefined });
+  return { ...opened, usedBytes, slots: group.slots, follow: isFollowed ? follow : undefined };
 }
 
 /** Stores the snapshot of one group of servers. It is checked while it streams, and refused if it is damaged. */
@@ -51,8 +63,9 @@ export async function saveShard(
   opened: Promise<OpenedShard>,
   { store, file, encrypt, pace, assertSpace, onBytes, signal }: ShardOptions,
 ): Promise<SavedShard> {
-  const { replica, endpoint, role, notSaved, usedBytes, slots } = await opened;
-  using _ = replica;
+  const { replica, endpoint, role, notSaved, usedBytes, slots, follow } = await opened;
+  let isKept = false;
+  using _ = { [Symbol.dispose]: () => isKept || replica[Symbol.dispose]() };
   // Loaded while the server already works.
   const { Examination } = await import('../examination.ts');
   const examination = new Examination(replica.snapshotBytes);
@@ -64,6 +77,9 @@ export async function saveShard(
       onBytes(chunk.length, replica.snapshotBytes);
       yield chunk;
     }
+    if (follow === undefined || !(replica instanceof Replica)) return;
+    follow.keep(replica);
+    isKept = true;
   }
   async function* packed() {
     for await (const chunk of compressed(examined())) {

@@ -3,44 +3,68 @@ import { numberText } from '../../../common/text/number-text.ts';
 import { plural } from '../../../common/text/plural.ts';
 import { minuteMs } from '../../../common/time/duration.ts';
 import { ContentDigest, isNewerThanReader, readSnapshot } from '../../../redis/rdb/index.ts';
+import { Replica } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
-import type { Manifest } from '../manifest.ts';
-import { type ReadableStore, shardContent } from '../shard-content.ts';
-import type { SourceGroup } from '../sources/find.ts';
+import { shardContent } from '../shard-content.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
+import { type SourceGroup, withoutReplicas } from '../sources/source-group.ts';
 import { comparable } from './comparable.ts';
+import type { BackupToRead } from './dumps.ts';
 import { findStrays } from './stray-keys.ts';
 import type { Transfer } from './transfer.ts';
 
-/** Keys that expire sooner are left out on both sides: the server may have dropped them before its snapshot. */
-const soonMs = 10 * minuteMs;
+/** A backup that was written to the primaries of a target. */
+export interface Restored extends BackupToRead {
+  groups: readonly SourceGroup[];
+  target: Target;
+  transfer: Transfer;
+}
+
+/**
+ * Keys that expire before a server's snapshot are left out on both sides. One snapshot has begun when it arrives.
+ * Several take a while, and so does reading key by key.
+ */
+const soonMs = { snapshot: 3000, more: minuteMs };
+
+/** The present data of one shard's primary. */
+export const openRestored = (
+  group: SourceGroup,
+  target: Target,
+  signal: AbortSignal,
+): ReturnType<typeof openSnapshot> => openSnapshot(withoutReplicas(group), target, signal, { mayScanInstead: true });
 
 /**
  * Compares what the primaries hold, by snapshots of their own, with what a backup holds, apart from the losses of the
  * transfer. Throws `backup/different`.
  * `isCompared` is false if a module saved other bytes: only the module knows whether they mean other data.
  */
-export async function assertHolds(
-  groups: readonly SourceGroup[],
-  target: Target,
-  readable: ReadableStore,
-  manifest: Manifest,
-  transfer: Transfer,
-  signal: AbortSignal,
-): Promise<{ isCompared: boolean }> {
+export async function assertHolds({
+  groups,
+  target,
+  readable,
+  manifest,
+  transfer,
+  signal,
+}: Restored): Promise<{ isCompared: boolean }> {
   const strays = await findStrays(readable, manifest, signal);
-  for (let aheadMs = soonMs; ; aheadMs *= 2) {
-    const aliveAt = Date.now() + aheadMs;
-    const found = new ContentDigest({ aliveAt });
+  for (let aheadMs = 0; ;) {
+    let [aliveAt, lateMs] = [0, 0];
+    let found: ContentDigest | undefined;
     // Each part of a cluster has all of them.
     const libraries = { saved: new Set(transfer.libraries), found: new Set<string>() };
-    let isExact = true;
     for (const group of groups) {
-      const primaries = { ...group, candidates: group.candidates.filter(({ role }) => role === 'primary') };
-      const { replica, hasExactExpiry, streamRefusal } = await openSnapshot(primaries, target, signal);
+      const { replica, hasExactExpiry, streamRefusal } = await openRestored(group, target, signal);
       using _ = replica;
-      isExact &&= hasExactExpiry;
+      if (found === undefined) {
+        const isOneSnapshot = groups.length === 1 && replica instanceof Replica;
+        aheadMs ||= isOneSnapshot ? soonMs.snapshot : soonMs.more;
+        aliveAt = Date.now() + aheadMs;
+      }
+      // Then only keys that never expire can be compared.
+      if (!hasExactExpiry && found === undefined) aliveAt = Number.POSITIVE_INFINITY;
+      else if (!hasExactExpiry && Number.isFinite(aliveAt)) lateMs = Number.POSITIVE_INFINITY;
+      found ??= new ContentDigest({ aliveAt });
       const report = await readSnapshot(replica.snapshot(), {
         contents: comparable(found),
         onLibrary: (code) => libraries.found.add(code.toString('latin1')),
@@ -53,14 +77,15 @@ export async function assertHolds(
       if (isNewerThanReader(report))
         throw backupErrors.different({ what: 'the server has data that is newer than this version of Rediscue' });
       if (damage !== null) throw backupErrors.snapshotDamaged({ server: target.fact.name, why: damage.reason });
+      // By the server's own clock, in whole seconds.
+      const takenAt = (Number(report.auxiliary.get('ctime')) + 1) * 1000 || Date.now();
+      lateMs = Math.max(lateMs, takenAt - aliveAt);
     }
-    if (!isExact && Number.isFinite(aheadMs)) {
-      // Only keys that never expire can be compared.
-      aheadMs = Number.POSITIVE_INFINITY;
+    if (lateMs > 0) {
+      // The server may have dropped keys that were counted.
+      aheadMs = 2 * (aheadMs + lateMs);
       continue;
     }
-    // A server that took longer than that for its snapshot may have dropped more.
-    if (Date.now() > aliveAt) continue;
     const saved = new ContentDigest({ aliveAt });
     for (const shard of manifest.shards) {
       const contents = comparable(saved, {
@@ -70,14 +95,16 @@ export async function assertHolds(
       });
       await readSnapshot(shardContent(readable, shard, signal), { contents, signal });
     }
-    const [before, after] = [saved.result(), found.result()];
+    const [before, after] = [saved.result(), (found ?? new ContentDigest()).result()];
     for (const database of new Set([...Object.keys(before.databases), ...Object.keys(after.databases)])) {
       const [wanted, there] = [before.databases[database], after.databases[database]];
       if (wanted?.digest !== there?.digest)
         throw backupErrors.different({
           what:
-            `database ${database} has ${plural(there?.keys ?? 0, 'key')} without a TTL, but the backup has ` +
-            `${numberText(wanted?.keys ?? 0)}`,
+            wanted?.keys === there?.keys
+              ? `database ${database} has other values or TTLs`
+              : `database ${database} has ${plural(there?.keys ?? 0, 'key')}, but the backup has ` +
+                `${numberText(wanted?.keys ?? 0)}`,
         });
     }
     if (!isDeepStrictEqual(libraries.saved, libraries.found))

@@ -19,9 +19,15 @@ const scannedAtOnce = '500';
 
 /**
  * Removes all keys of a server while it keeps answering. If it were silent, its Sentinels would fail over to a replica
- * that still has everything. Throws `backup/not-cleared`.
+ * that still has everything. Throws `backup/not-cleared`. `first` is sent in one piece with the deletion, so that
+ * no other client comes in between.
  */
-export async function clear(connection: Connection, server: string, signal: AbortSignal): Promise<void> {
+export async function clear(
+  connection: Connection,
+  server: string,
+  signal: AbortSignal,
+  first: readonly Command[] = [],
+): Promise<void> {
   const call = (command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
   const must = async (command: Command): Promise<Reply> => {
     const reply = await call(command);
@@ -29,11 +35,11 @@ export async function clear(connection: Connection, server: string, signal: Abor
     return reply;
   };
   // Kvrocks knows no ASYNC, and doesn't need it.
-  const flush = async (name: string): Promise<Reply> => {
-    const first = await call([name, 'ASYNC']);
-    return isErrorOf(first, 'bad-request') ? call([name]) : first;
+  const flush = async (name: string, before: readonly Command[] = []): Promise<Reply> => {
+    const replies = await connection.pipeline([...before, [name, 'ASYNC']], { timeoutMs: answerMs, signal });
+    return isErrorOf(replies.at(-1), 'bad-request') ? call([name]) : (replies.at(-1) ?? null);
   };
-  const reply = await flush(flushAll);
+  const reply = await flush(flushAll, first);
   if (!(reply instanceof RedisError)) return;
   if (!isUnknownCommand(reply)) throw backupErrors.notCleared({ server, reply: reply.text });
   // `rename-command` keeps people from emptying the server by mistake. This isn't one.

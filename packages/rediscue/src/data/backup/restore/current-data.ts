@@ -1,4 +1,5 @@
 import { infoNumber } from '../../../facts/servers/info.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
 import { type Ask, parseInfo, totalKeys } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
@@ -16,7 +17,7 @@ export async function readCurrentData(target: Target, signal: AbortSignal): Prom
   const present: CurrentData = { keys: 0, libraries: 0 };
   for await (const { replies, ask, usedDatabases } of askPrimaries(target, [['INFO']], signal)) {
     const info = parseInfo(replies[0] ?? null);
-    if (info === undefined) return { keys: null, libraries: 0 };
+    if (info === undefined && !isErrorOf(replies[0], 'no-right')) return { keys: null, libraries: 0 };
     const keys = totalKeys(await usedDatabases());
     present.keys = keys === null || present.keys === null ? null : present.keys + keys;
     const libraries = infoNumber(info, 'number_of_libraries') ?? (await countLibraries(ask));

@@ -1,16 +1,11 @@
 import { minuteMs } from '../../../common/time/duration.ts';
 import { type KeyRecord, readSnapshot } from '../../../redis/rdb/index.ts';
 import { RunningHash } from '../../../redis/rdb/running-hash.ts';
-import type { Target } from '../../../redis/target/index.ts';
-import type { Manifest } from '../manifest.ts';
-import type { ReadableStore } from '../shard-content.ts';
-import type { SourceGroup } from '../sources/find.ts';
-import { openSnapshot } from '../sources/open-snapshot.ts';
+import { openRestored, type Restored } from './check-restored.ts';
 import { readDumps } from './dumps.ts';
-import type { Transfer } from './transfer.ts';
 
 /** Expired keys may be gone before they are looked for. */
-const soonMs = 10 * minuteMs;
+const soonMs = minuteMs;
 const firstLength = 1024;
 
 /** Names of keys, with 8 bytes for each. */
@@ -57,18 +52,17 @@ class Names {
 }
 
 /** How many keys of a backup the primaries don't have, apart from those that have expired or soon will. */
-export async function countMissing(
-  groups: readonly SourceGroup[],
-  target: Target,
-  readable: ReadableStore,
-  manifest: Manifest,
-  transfer: Transfer,
-  signal: AbortSignal,
-): Promise<number> {
+export async function countMissing({
+  groups,
+  target,
+  readable,
+  manifest,
+  transfer,
+  signal,
+}: Restored): Promise<number> {
   const names = new Names();
   for (const group of groups) {
-    const primaries = { ...group, candidates: group.candidates.filter(({ role }) => role === 'primary') };
-    using replica = (await openSnapshot(primaries, target, signal)).replica;
+    using replica = (await openRestored(group, target, signal)).replica;
     await readSnapshot(replica.snapshot(), { onKey: (key) => names.add(key), signal });
   }
   names.sort();

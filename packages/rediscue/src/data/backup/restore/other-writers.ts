@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { replicatedCommands } from '../../../common/redis/replicated-commands.ts';
-import { infoNumber } from '../../../facts/servers/info.ts';
+import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
 import { type Ask, type Connection, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
@@ -39,8 +39,15 @@ export async function writeCountsOf(connection: Connection, signal: AbortSignal)
   return commands === null || evicted === undefined ? null : { commands, evicted, blocked };
 }
 
+/** `additions` leaves out deleted keys: a copy that still has them has lost nothing. */
+type Counted = 'all' | 'additions';
+
 /** `cmdstat_set:calls=12,usec=30,…` */
-async function countIn(info: ReadonlyMap<string, string> | undefined, ask: Ask): Promise<number | null> {
+async function countIn(
+  info: ReadonlyMap<string, string> | undefined,
+  ask: Ask,
+  what: Counted = 'all',
+): Promise<number | null> {
   if (info === undefined) return null;
   // Only the server knows which commands of its modules write.
   const isWrite = async (name: string) =>
@@ -48,21 +55,28 @@ async function countIn(info: ReadonlyMap<string, string> | undefined, ask: Ask):
   let count = 0;
   for (const [field, value] of info) {
     const name = /^cmdstat_([^|]+)$/.exec(field)?.[1]?.toUpperCase() ?? '';
+    if (what === 'additions' && (name === 'DEL' || name === 'UNLINK')) continue;
     if (name.includes('.') ? await isWrite(name) : isCounted(name))
       count += Number(/^calls=(\d+)/.exec(value)?.[1] ?? 0);
   }
   return count;
 }
 
+/** How many writes the primaries of a target have counted. Null if one doesn't say. */
+export async function countWrites(target: Target, signal: AbortSignal, what: Counted = 'all'): Promise<number | null> {
+  let sum = 0;
+  for await (const { replies, ask } of askPrimaries(target, [['INFO', 'commandstats']], signal)) {
+    const info = parseInfo(replies[0] ?? null);
+    // Our own connection has sent commands, so a server that lists none doesn't count them.
+    const isCounting = [...(info?.keys() ?? [])].some((field) => field.startsWith('cmdstat_'));
+    sum += (isCounting ? await countIn(info, ask, what) : null) ?? Number.NaN;
+  }
+  return Number.isNaN(sum) ? null : sum;
+}
+
 /** Whether programs are writing to the servers of a target right now. False if it isn't known. */
 export async function isWrittenTo(target: Target, signal: AbortSignal): Promise<boolean> {
-  const count = async () => {
-    let sum = 0;
-    for await (const { replies, ask } of askPrimaries(target, [['INFO', 'commandstats']], signal))
-      sum += (await countIn(parseInfo(replies[0] ?? null), ask)) ?? 0;
-    return sum;
-  };
-  const before = await count();
+  const before = await countWrites(target, signal);
   await sleep(watchedMs, undefined, { signal });
-  return (await count()) > before;
+  return before !== null && isAbove((await countWrites(target, signal)) ?? undefined, before);
 }

@@ -21,8 +21,10 @@ export interface LateWrites {
   earlier(name: KeyName): { isSaved: boolean; delivery: Delivery };
   /** Takes commands that bring keys back, and resolves once they are on the disk. */
   keep(commands: Buffer, delivery: Delivery): Promise<void>;
-  /** Keys that were replaced without a comparison: they are too large to copy, or the server refuses it. */
+  /** Keys that couldn't be compared: they are too large to copy, or the server refuses it. */
   uncompared: number;
+  /** Those stay as they are. Otherwise they are replaced all the same. */
+  leavesUncompared?: true;
 }
 
 /** Commands of which the last replaces or deletes one key. */
@@ -98,11 +100,19 @@ export class Overwriter {
       // One key goes first, so that a user without scripts or DUMP is refused only once.
       for (let rest of this.#isTried ? [all] : [all.slice(0, 1), all.slice(1)])
         for (let attempt = 1; rest.length > 0; attempt++)
-          rest = await this.#pacer.map(await this.#save(rest), { kind: 'overwrite', weigh }, (slice, ask) =>
-            this.#send(slice, ask, attempt >= maxAttempts),
+          rest = await this.#pacer.map(
+            this.#replaceable(await this.#save(rest)),
+            { kind: 'overwrite', weigh },
+            (slice, ask) => this.#send(slice, ask, attempt >= maxAttempts),
           );
       this.#isTried = true;
     }
+  }
+
+  #replaceable(all: ReadyWrite[]): ReadyWrite[] {
+    const some = this.#late.leavesUncompared ? all.filter(({ checksum }) => checksum !== null) : all;
+    this.#late.uncompared += all.length - some.length;
+    return some;
   }
 
   async #save(writes: readonly Overwrite[]): Promise<ReadyWrite[]> {

@@ -6,6 +6,8 @@ import { createBackup } from '../create/index.ts';
 import { createDecryption, createEncryptionLike, type DecryptionKeys } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
 import { explainInterruption } from '../explain-interruption.ts';
+import { gapErrors } from '../gap/errors.ts';
+import type { Gap } from '../gap/gap.ts';
 import { withHint } from '../no-room.ts';
 import { storeErrors } from '../stores/errors.ts';
 import type { BackupStore } from '../stores/index.ts';
@@ -17,14 +19,32 @@ interface SafetyCopyRequest {
   keys: DecryptionKeys | null;
   /** The server program that is tried first, and the folder for its scratch server. Null: it is not verified. */
   safety: { program: string; scratch: string } | null;
+  /** Records the writes after the copy. */
+  gap: Pick<Gap, 'follow' | 'noteCopy'>;
+  /** It must be possible to write it to a running server. */
+  isForUndo: boolean;
   signal: AbortSignal;
 }
 
-/** Backs up a server before its data is replaced. Returns the ID of the backup. */
-export const saveCurrentData = ({ target, store, keys, safety, signal }: SafetyCopyRequest): Promise<string> =>
+/** Backs up a server before its data is replaced. Returns the ID of the backup. Throws `backup/no-way-back`. */
+export const saveCurrentData = ({
+  target,
+  store,
+  keys,
+  safety,
+  gap,
+  isForUndo,
+  signal,
+}: SafetyCopyRequest): Promise<string> =>
   explainInterruption(signal, `${target.fact.name} is unchanged`, async () => {
     const encrypt = keys === null ? null : await createEncryptionLike(keys);
-    const { id } = await createBackup({ target, store, encrypt, incident: true, onProgress: () => undefined, signal });
+    const follow = (shard: number) => gap.follow(shard);
+    const onProgress = () => undefined;
+    const manifest = await createBackup({ target, store, encrypt, incident: true, follow, onProgress, signal });
+    await gap.noteCopy(manifest);
+    const { id } = manifest;
+    const [newer] = manifest.shards.flatMap(({ notAnalysed }) => notAnalysed ?? []);
+    if (isForUndo && newer) throw gapErrors.noWayBack({ server: target.fact.name, why: newer.why, id });
     if (safety === null) return id;
     const readable = { store, decrypt: keys === null ? null : await createDecryption(keys) };
     const backup = await findBackup(store, id, signal);

@@ -8,9 +8,9 @@ import { settledSources } from '../sources/reshard.ts';
 import { wholeValues } from '../sources/scan.ts';
 import { readDumps } from './dumps.ts';
 import type { Loss } from './losses.ts';
-import { writeCountsOf } from './other-writers.ts';
 import type { LateWrites } from './overwriter.ts';
-import { evictedSince, openDestination } from './to-server.ts';
+import { evictedSince, readCounts } from './prove-restored.ts';
+import { openDestination } from './to-server.ts';
 import { planTransfer } from './transfer.ts';
 import { Samples } from './trial.ts';
 import { type Destination, writeBackup } from './write-backup.ts';
@@ -97,7 +97,8 @@ export interface RestoreKeysRequest {
 
 /**
  * Writes some keys of a backup to a running server, or cluster, beside what it holds. `left`: keys that were there
- * already, and stayed as they were. `evicted`: keys that the servers deleted meanwhile, because their memory was full.
+ * already, and stayed as they were. `evicted`: keys that the servers deleted meanwhile, because their memory was full;
+ * null: unknown.
  */
 export async function restoreKeys({
   readable,
@@ -110,7 +111,7 @@ export async function restoreKeys({
   onProgress,
   onKeys,
   signal,
-}: RestoreKeysRequest): Promise<{ keys: number; left: number; evicted: number; losses: Loss[] }> {
+}: RestoreKeysRequest): Promise<{ keys: number; left: number; evicted: number | null; losses: Loss[] }> {
   const destinations: Destination[] = [];
   try {
     for (const group of await settledSources(target, signal))
@@ -123,7 +124,7 @@ export async function restoreKeys({
     const backup = { readable, manifest, signal };
     const { samples } = await countKeys(readable, manifest, selection, signal);
     const transfer = await planTransfer({ ...backup, servers: destinations, samples, only: isSelected(selection) });
-    const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
+    const before = await readCounts(destinations, signal);
     const sum = (count: 'written' | 'left') => destinations.reduce((total, { writer }) => total + writer[count], 0);
     const place = (key: KeyRecord): Placement | null => {
       const name = nameFor(selection, key);

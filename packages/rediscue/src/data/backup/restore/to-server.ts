@@ -1,21 +1,21 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
 import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
-import { ignoresSelect, RedisError } from '../../../redis/index.ts';
+import { type Command, ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { haveMoved } from '../create/moved-slots.ts';
 import { backupErrors } from '../errors.ts';
+import type { Gap } from '../gap/gap.ts';
 import type { Manifest } from '../manifest.ts';
 import { readIndexes } from '../search-indexes.ts';
 import type { ReadableStore } from '../shard-content.ts';
-import { findSources, type SourceGroup } from '../sources/find.ts';
+import type { SourceGroup } from '../sources/find.ts';
 import { settledSources } from '../sources/reshard.ts';
-import { assertHolds } from './check-restored.ts';
 import { clear, hasRoom } from './clear.ts';
 import { readCurrentData } from './current-data.ts';
 import { keysLost, type Loss, lossesText } from './losses.ts';
-import { countMissing } from './missing-keys.ts';
-import { type WriteCounts, writeCountsOf } from './other-writers.ts';
+import type { LateWrites } from './overwriter.ts';
+import { type Proof, proveRestored, readCounts } from './prove-restored.ts';
 import { findStrays, type StrayKeys, strayDocument } from './stray-keys.ts';
 import { loseLibrary, planTransfer, type Transfer } from './transfer.ts';
 import { assertMayReplace, proveAndSample } from './trial.ts';
@@ -30,27 +30,24 @@ export interface RestoreToServerRequest {
   keptAs: string | null;
   /** Restore the rest if the server can't store everything. Otherwise nothing is changed then. */
   acceptsLosses?: boolean;
-  /** Called right before the current data is deleted. */
+  /** Has the writes since that backup. */
+  gap?: Gap | null;
+  /** The servers were seen to be empty. They aren't emptied again, as programs may have written since. */
+  isEmpty?: boolean;
+  /** Takes what programs write meanwhile to keys of the backup. Without it, that is overwritten. */
+  late?: LateWrites | null;
+  /** Called right before the first data is deleted or written. */
   onEmptying?: () => Promise<void>;
   onProgress: (progress: { step: string; keys: number }) => void;
   signal: AbortSignal;
 }
 
 /** The servers' contents after the restore. */
-export interface RestoredData {
+export interface RestoredData extends Proof {
   /** By their own count. */
   keys: number;
   /** Keys of the backup that had expired since it was made. */
   expired: number;
-  /**
-   * Null if the data is that of the backup. Else other programs wrote meanwhile, and so many keys of the backup are
-   * gone again.
-   */
-  missing: number | null;
-  /** False if values of a module could not be compared. Their names and TTLs were. */
-  isCompared?: boolean;
-  /** Nothing was compared, because the server doesn't give its data out. */
-  isUnreadable?: true;
   /** The data that the server couldn't store. */
   losses?: Loss[];
   strayKeys?: StrayKeys;
@@ -71,6 +68,9 @@ export async function restoreToServer({
   target,
   keptAs,
   acceptsLosses = false,
+  gap = null,
+  isEmpty = false,
+  late = null,
   onEmptying,
   onProgress,
   signal,
@@ -95,51 +95,52 @@ export async function restoreToServer({
     )
       throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
     await assertMayReplace(destinations, signal);
-    const before = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
-    await onEmptying?.();
+    await gap?.assertSaved(destinations);
+    const before = await readCounts(destinations, signal);
+    const hasOtherKeys = isEmpty && (await readCurrentData(target, signal)).keys !== 0;
     onProgress({ step: 'deleting the current data', keys: 0 });
-    for (const { connection } of destinations) {
-      await clear(connection, target.fact.name, signal);
-      isCleared = true;
+    for (const [index, destination] of destinations.entries()) {
+      const { connection, writer } = destination;
+      if (late !== null) writer.saveCollisions(late);
+      const empty = async (first: readonly Command[]) => {
+        if (!isCleared) await onEmptying?.();
+        if (!isEmpty) await clear(connection, target.fact.name, signal, first);
+        isCleared = true;
+      };
+      await (gap === null ? empty([]) : gap.close(destination, index, empty));
+      if (isEmpty) continue;
       await hasRoom(connection, signal);
       // If this is refused, the comparison finds the remaining libraries.
       await connection.call(['FUNCTION', 'FLUSH'], { timeoutMs: answerMs, signal });
     }
     // Until now, a full cache has evicted its old keys.
-    const emptied = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
+    const emptied = await readCounts(destinations, signal);
     if (transfer.isUntried) transfer = await planTransfer(planned);
     await loadLibraries(destinations, transfer, signal);
     const written = () => destinations.reduce((keys, { writer }) => keys + writer.written, 0);
+    const expiries: number[] = [];
     const place = ({ key, db, expiresAt }: KeyRecord): Placement | null => {
-      if (expiresAt === null || expiresAt > Date.now())
-        return { name: Buffer.from(key), database: db, mode: 'emptied' };
-      expired += 1;
-      return null;
+      if (expiresAt !== null && expiresAt <= Date.now()) {
+        expired += 1;
+        return null;
+      }
+      expiries.push(expiresAt ?? 0);
+      return { name: Buffer.from(key), database: db, mode: 'emptied' };
     };
     const onWritten = () => onProgress({ step: 'writing', keys: written() });
     await writeBackup({ ...backup, destinations, transfer, place, onProgress: onWritten });
     onProgress({ step: 'comparing', keys: written() });
-    const assertNoneEvicted = async () => {
-      const deleted = await evictedSince(destinations, emptied, signal);
-      if (deleted > 0) throw backupErrors.memoryFull({ server: target.fact.name, deleted });
-    };
-    const proof = await assertHolds(groups, target, readable, manifest, transfer, signal).then(
-      async ({ isCompared }) => {
-        // Not all keys with a TTL are compared, and those are the ones that many servers evict.
-        await assertNoneEvicted();
-        return { missing: null, ...(!isCompared && { isCompared }) };
-      },
-      async (error: unknown) => {
-        const { notScanned, notDumped, different } = backupErrors.table;
-        if (!isRediscueError(error) || ![notScanned, notDumped, different].some(({ code }) => code === error.code))
-          throw error;
-        await assertNoneEvicted();
-        if (error.code !== different.code) return { missing: null, isCompared: false, isUnreadable: true as const };
-        if (!(await areWrittenTo(destinations, before, signal))) throw error;
-        return { missing: await countMissing(groups, target, readable, manifest, transfer, signal) };
-      },
-    );
-    await assertLead(destinations, target, signal);
+    const proof = await proveRestored({
+      ...backup,
+      groups,
+      target,
+      transfer,
+      destinations,
+      before,
+      emptied,
+      hasOtherKeys,
+      expiries,
+    });
     const { losses } = transfer;
     const remaining = indexes.length === 0 ? [] : await readIndexes(target, signal);
     const deletedIndexes = indexes.filter((name) => !remaining?.includes(name));
@@ -161,32 +162,6 @@ export async function restoreToServer({
   }
 }
 
-/** How many keys the servers deleted because their memory was full. 0 if they don't say. */
-export async function evictedSince(
-  destinations: readonly Pick<Destination, 'connection'>[],
-  before: readonly (WriteCounts | null)[],
-  signal: AbortSignal,
-): Promise<number> {
-  const now = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
-  return now.reduce(
-    (sum, each, index) => sum + (each?.evicted ?? 0) - (before[index]?.evicted ?? each?.evicted ?? 0),
-    0,
-  );
-}
-
-/** Whether other programs explain that the data is another one. */
-async function areWrittenTo(
-  destinations: readonly Destination[],
-  before: readonly (WriteCounts | null)[],
-  signal: AbortSignal,
-): Promise<boolean> {
-  const now = await Promise.all(destinations.map(({ connection }) => writeCountsOf(connection, signal)));
-  const isWritten = ({ writer }: Destination, index: number) =>
-    (now[index]?.commands ?? 0) - writer.ordinaryWrites > (before[index]?.commands ?? 0) ||
-    Number(now[index]?.blocked) < Number(before[index]?.blocked);
-  return !before.includes(null) && destinations.some(isWritten);
-}
-
 /**
  * Before anything is saved or asked for its sake. `databases`: those that will be written to. Throws
  * `backup/replica-not-writable`, `backup/no-such-database`, `server/unusable` and `backup/no-primary`.
@@ -200,15 +175,6 @@ export async function assertWritable(
   for (const group of await settledSources(target, signal, { empties: true }))
     if (last === 0) primaryOf(group, target);
     else (await openDestination(group, target, [last], signal)).connection.close();
-}
-
-/** Checks that no failover happened meanwhile: a new primary has the old data, and the other servers would copy it. */
-async function assertLead(destinations: readonly Destination[], target: Target, signal: AbortSignal): Promise<void> {
-  for (const group of await findSources(target, signal)) {
-    const { subject } = primaryOf(group, target);
-    if (!destinations.some(({ server }) => server === subject))
-      throw backupErrors.different({ what: `${subject} is the primary now, and did not take the backup` });
-  }
 }
 
 function primaryOf({ candidates }: SourceGroup, target: Target): Endpoint {

@@ -6,6 +6,7 @@ import { bytesOf, isFullBatch } from '../../keys/pace/batches.ts';
 import { type Ask, commandWeight, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
 import { exactTime } from '../sources/encode-rdb.ts';
+import { wholeValues } from '../sources/scan.ts';
 import { type Dialect, valueCommands } from './commands/value.ts';
 import type { KeyName, OnKeys, WriteEvent } from './key-names.ts';
 import { isCounted } from './other-writers.ts';
@@ -49,6 +50,9 @@ export class KeyWriter {
   /** These follow the commands of the batch. */
   readonly #overwrites: Overwrite[] = [];
   #overwriter: Overwriter | null = null;
+  /** Replaces what programs have written to an emptied server, once it is saved. */
+  #collider: Overwriter | null = null;
+  readonly #collisions: Overwrite[] = [];
   #drafts = 0;
   #bytes = 0;
   #database = 0;
@@ -74,6 +78,13 @@ export class KeyWriter {
     this.#overwriter = late && new Overwriter(this.#pacer, this.#server, late, this.onKeys);
   }
 
+  /** For a server that was emptied. A program may write a key before the backup's value arrives. */
+  saveCollisions(late: LateWrites): void {
+    const pacer = Pacer.on(this.#connection, { timeoutMs: answerMs, signal: this.#signal });
+    this.#connection.allow(wholeValues);
+    this.#collider = new Overwriter(pacer, this.#server, late);
+  }
+
   get isFull(): boolean {
     if (this.#pacer) return isFullBatch(this.#commands.length + this.#overwrites.length, this.#bytes);
     return this.#bytes >= batch.bytes || this.#commands.length >= batch.commands;
@@ -84,7 +95,7 @@ export class KeyWriter {
     let usage: string[] = [];
     if (idleSeconds !== null) usage = ['IDLETIME', String(idleSeconds)];
     else if (frequency !== null) usage = ['FREQ', String(frequency)];
-    const replace = mode === 'keep' ? [] : ['REPLACE'];
+    const replace = mode === 'keep' || this.#collider ? [] : ['REPLACE'];
     const command = ['RESTORE', name, String(exactTime(expiresAt ?? 0)), dump, 'ABSTTL', ...replace, ...usage];
     this.#bytes += dump.length;
     if (this.#overwriter) this.#complete(name, dump, [[command, this.#countWritten]]);
@@ -160,18 +171,35 @@ export class KeyWriter {
       // Its outcome is read later.
       sent.catch(() => undefined);
       this.#underWay.push(sent);
-      // The overwriter may leave another database selected.
-      this.#commands = overwrites.length > 0 ? [['SELECT', String(this.#database)]] : [];
+      // The overwriter may leave another database selected, and a collision needs to know its own.
+      const isSelected = overwrites.length === 0 && (this.#collider === null || this.#database === 0);
+      this.#commands = isSelected ? [] : [['SELECT', String(this.#database)]];
       this.#readers = new Map();
       this.#keys = new Map();
       this.#bytes = 0;
     }
     while (this.#underWay.length >= maxInFlight) await this.#underWay.shift();
+    if (this.#collisions.length >= batch.commands) await this.#settle();
   }
 
   async finish(): Promise<void> {
     await this.flush();
+    await this.#settle();
+  }
+
+  /** Waits for all replies, and replaces the keys that programs have written first. */
+  async #settle(): Promise<void> {
     for (let next = this.#underWay.shift(); next !== undefined; next = this.#underWay.shift()) await next;
+    if (this.#collisions.length === 0) return;
+    await this.#collider?.write(this.#collisions.splice(0));
+    this.#commands.unshift(['SELECT', String(this.#database)]);
+  }
+
+  #noteCollision(commands: readonly Command[], index: number): void {
+    const command = commands[index] as [string, Buffer, string, Buffer];
+    const db = Number(commands.findLast(([name], at) => at < index && name === 'SELECT')?.[1] ?? 0);
+    const read = ([reply = null]: Reply[]) => this.#countWritten(reply);
+    this.#collisions.push({ db, key: command[1], dump: command[3], commands: [[...command, 'REPLACE']], read });
   }
 
   #select(database: number): void {
@@ -243,8 +271,10 @@ export class KeyWriter {
     for (const [index, reply] of replies.entries()) {
       const read = readers.get(index);
       if (read !== undefined) read(reply);
-      else if (reply instanceof RedisError && reply.code === 'BUSYKEY') this.left += 1;
-      else {
+      else if (reply instanceof RedisError && reply.code === 'BUSYKEY') {
+        if (this.#collider) this.#noteCollision(commands, index);
+        else this.left += 1;
+      } else {
         this.#assertTaken(reply);
         if (commands[index]?.[0] === 'RESTORE') this.written += 1;
       }

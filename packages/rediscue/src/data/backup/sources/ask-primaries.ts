@@ -6,7 +6,7 @@ import { findSources, type SourceGroup } from './find.ts';
 const answerMs = 5000;
 
 /** The functions work until the next primary is asked. */
-interface PrimaryAnswer {
+export interface PrimaryAnswer {
   endpoint: Endpoint;
   replies: Reply[];
   ask: Ask;

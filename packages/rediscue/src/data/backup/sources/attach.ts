@@ -1,16 +1,15 @@
-import { until } from '../../../common/time/wait.ts';
 import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
-import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
-import { type Connection, parseInfo } from '../../../redis/index.ts';
+import { type Ask, type Connection, parseInfo } from '../../../redis/index.ts';
 import { type GreetingOptions, Replica } from '../../../redis/replication/index.ts';
-import type { Target } from '../../../redis/target/index.ts';
-import type { Candidate, SourceGroup } from './find.ts';
+import type { Endpoint, Target } from '../../../redis/target/index.ts';
+import { objectionToSync } from './own-snapshot.ts';
+import { holdsSameData } from './proven-replica.ts';
+import type { Candidate, SourceGroup } from './source-group.ts';
 
 const answerMs = 5000;
-const pollMs = 50;
 /**
- * A replica that is announced under an address between servers may not be reachable from here, or be behind: the next
- * one is not kept waiting for long.
+ * A replica that is announced under an address between servers may not be reachable from here: the next one is not kept
+ * waiting for long.
  */
 const replicaMs = 3000;
 /**
@@ -23,44 +22,32 @@ export interface AttachedSource extends Candidate {
   replica: Replica;
 }
 
+/** `isContinued`: the server is known to go on from `from`, so it writes no snapshot. */
+type Greeting = Partial<GreetingOptions> & { isContinued?: boolean };
+
 /**
- * Begins the snapshot of one group, from the first of its servers that gives one; or what `greeting` asks for. It has
- * everything that was written before. Throws what its primary answers.
+ * Begins the snapshot of one group, from the first of its servers that can safely give one; or what `greeting` asks
+ * for. It has everything that was written before. Throws what its primary answers, and its `objectionToSync`.
  */
 export async function attach(
-  { candidates, isWatched, replicationId }: SourceGroup,
+  group: SourceGroup,
   target: Target,
   signal: AbortSignal,
-  greeting: (connection: Connection) => Promise<Partial<GreetingOptions>> | Partial<GreetingOptions> = () => ({
-    snapshotOnly: true,
-  }),
+  greeting: (connection: Connection) => Promise<Greeting> | Greeting = () => ({ snapshotOnly: true }),
 ): Promise<AttachedSource> {
-  const written = await writtenOffset(candidates, target, signal);
   let failure: unknown;
-  for (const candidate of candidates) {
+  for (const candidate of group.candidates) {
+    let connection: Connection | undefined;
     try {
-      const { connection } = await openServer(
-        candidate.endpoint,
-        target,
-        signal,
-        candidate.role === 'replica' && candidates.length > 1 ? replicaMs : undefined,
-      );
-      try {
-        if (candidate.role === 'replica' && candidates.length > 1)
-          await assertFollows(connection, replicationId, written, signal);
-        return {
-          ...candidate,
-          replica: await Replica.attach(connection, {
-            ...(await greeting(connection)),
-            shownPort: isWatched ? noPort : 0,
-            signal,
-          }),
-        };
-      } catch (error) {
-        connection.close();
-        throw error;
-      }
+      connection = await openSource(candidate, group, target, signal);
+      const { isContinued = false, ...options } = await greeting(connection);
+      const spare = { isSpare: isSpare(candidate, group) };
+      const objection = isContinued ? null : await objectionToSync(candidate, target, signal, spare);
+      if (objection !== null) throw objection;
+      const shownPort = group.isWatched ? noPort : 0;
+      return { ...candidate, replica: await Replica.attach(connection, { ...options, shownPort, signal }) };
     } catch (error) {
+      connection?.close();
       signal.throwIfAborted();
       failure = error;
     }
@@ -68,46 +55,44 @@ export async function attach(
   throw failure;
 }
 
-/** The position in the primary's history, if a replica may be behind it; null if the primary can't say it. */
-async function writtenOffset(
-  candidates: readonly Candidate[],
+/** A replica that was named is all there is. */
+const isSpare = ({ role }: Candidate, { candidates }: SourceGroup): boolean =>
+  role === 'replica' && candidates.length > 1;
+
+/** Connects to one server of a group. Throws if it is a replica that isn't shown to hold what its primary holds. */
+export async function openSource(
+  candidate: Candidate,
+  group: SourceGroup,
   target: Target,
   signal: AbortSignal,
-): Promise<number | null> {
-  const primary = candidates.find(({ role }) => role === 'primary');
-  if (primary === undefined || candidates.length === 1) return null;
+): Promise<Connection> {
+  if (!isSpare(candidate, group)) return (await openServer(candidate.endpoint, target, signal)).connection;
+  const { connection } = await openServer(candidate.endpoint, target, signal, replicaMs);
+  const ask: Ask = (commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal });
+  const primary = group.candidates.find(({ role }) => role === 'primary');
+  const readOriginal = async () => primary && readInfo(primary.endpoint, target, signal);
   try {
-    const { connection } = await openServer(primary.endpoint, target, signal, replicaMs);
-    const info = await replicationInfo(connection, signal).finally(() => connection.close());
-    return infoNumber(info, 'master_repl_offset') || null;
-  } catch {
-    // Its replicas are all that is left of it.
-    signal.throwIfAborted();
-    return null;
+    const answer = await holdsSameData(ask, { replicationId: group.replicationId, readInfo: readOriginal }, signal);
+    if (answer.is !== 'yes') throw new Error(answer.why);
+    return connection;
+  } catch (error) {
+    connection.close();
+    throw error;
   }
 }
 
-/**
- * The server at a replica's address may have lost its primary, or be another one altogether. A replica that is far
- * behind would give old data.
- */
-export async function assertFollows(
-  connection: Connection,
-  replicationId: string | null,
-  written: number | null,
+/** The INFO of a server. Undefined if it refuses that, or can't be reached soon. */
+export async function readInfo(
+  endpoint: Endpoint,
+  target: Target,
   signal: AbortSignal,
-): Promise<void> {
-  const hasCaughtUp = async () => {
-    const info = await replicationInfo(connection, signal);
-    const isSame = replicationId === null || info?.get('master_replid') === replicationId;
-    if (info?.get('role') !== 'slave' || info.get('master_link_status') !== 'up' || !isSame)
-      throw new Error('it does not follow the primary');
-    return written === null || isAbove(infoNumber(info, 'slave_repl_offset'), written - 1);
-  };
-  if (await until(hasCaughtUp, replicaMs, { signal, everyMs: pollMs })) return;
-  // On a busy machine, the last answer may have been old when it was read.
-  if (!(await hasCaughtUp())) throw new Error('it is behind the primary');
+): Promise<ReadonlyMap<string, string> | undefined> {
+  try {
+    const { connection } = await openServer(endpoint, target, signal, replicaMs);
+    const reply = connection.call(['INFO'], { timeoutMs: answerMs, signal });
+    return parseInfo(await reply.finally(() => connection.close()));
+  } catch {
+    signal.throwIfAborted();
+    return undefined;
+  }
 }
-
-const replicationInfo = async (connection: Connection, signal: AbortSignal) =>
-  parseInfo(await connection.call(['INFO', 'replication'], { timeoutMs: answerMs, signal }));

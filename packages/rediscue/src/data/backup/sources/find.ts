@@ -1,7 +1,10 @@
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
+import { countHelloListeners } from '../../../diagnose/sources/probes/hellos.ts';
 import { openAny } from '../../../diagnose/sources/probes/open-server.ts';
+import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
 import { listFromSlots } from '../../../redis/cluster-members.ts';
 import {
+  type Command,
   type Connection,
   maxClusterNodes,
   namedFields,
@@ -37,7 +40,7 @@ export async function findSources(
     const info = parseInfo(await connection.call(['INFO'], { timeoutMs: answerMs, signal }));
     const isCluster = info ? info.get('cluster_enabled') === '1' : await greetsAsCluster(connection, target, signal);
     if (isCluster) return await ofCluster(connection, endpoint, target, signal, onLost);
-    // An account that may only replicate sees nothing else: what was named is saved.
+    // An account without INFO sees nothing else: what was named is saved.
     if (info === undefined)
       return [{ candidates: [{ endpoint, role: 'primary' }], slots: null, isWatched: false, replicationId: null }];
     const holdsKeys = parseKeyspace(info).length > 0;
@@ -121,11 +124,9 @@ async function ofCluster(
   return groups;
 }
 
-/**
- * Sentinels greet each other through a channel of the primary. An account that may not see that is taken for one
- * without Sentinels.
- */
+/** Sentinels greet each other through a channel of the primary. In doubt, a server with any channel may have some. */
 export async function isWatched(connection: Connection, signal: AbortSignal): Promise<boolean> {
-  const reply = await connection.call(['PUBSUB', 'NUMSUB', '__sentinel__:hello'], { timeoutMs: answerMs, signal });
-  return Array.isArray(reply) && Number(reply[1]) > 0;
+  const call = (...command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
+  const listeners = await countHelloListeners(call);
+  return isAbove(listeners ?? infoNumber(parseInfo(await call('INFO', 'stats')), 'pubsub_channels'), 0);
 }

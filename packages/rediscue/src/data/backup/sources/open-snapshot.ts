@@ -18,12 +18,20 @@ type OpenedSnapshot = (AttachedSource | ScannedServer) &
     notSaved(): Manifest['notSaved'];
   };
 
+interface SnapshotOptions {
+  greeting?: Parameters<typeof attach>[3];
+  /** Also reads key by key where a snapshot would harm the server. */
+  mayScanInstead?: boolean;
+}
+
+const objections: readonly string[] = [backupErrors.table.noDiskSpace.code, backupErrors.table.plantedFile.code];
+
 /** The snapshot of a group of servers, as they send it to a replica, or key by key where that is refused. */
 export async function openSnapshot(
   group: SourceGroup,
   target: Target,
   signal: AbortSignal,
-  greeting?: Parameters<typeof attach>[3],
+  { greeting, mayScanInstead = false }: SnapshotOptions = {},
 ): Promise<OpenedSnapshot> {
   try {
     return {
@@ -33,7 +41,8 @@ export async function openSnapshot(
       hasExactExpiry: true,
     };
   } catch (error) {
-    if (!isRediscueError(error) || error.code !== replicationErrors.table.refused.code) throw error;
+    const codes = [replicationErrors.table.refused.code, ...(mayScanInstead ? objections : [])];
+    if (!isRediscueError(error) || !codes.includes(error.code)) throw error;
     const kind = replyClass(error.message);
     // A replica that has lost its primary may have old keys, or none.
     if (kind === 'unavailable') throw error;

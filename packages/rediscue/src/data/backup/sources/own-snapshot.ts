@@ -1,21 +1,47 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
+import { type Answer, answerBy, firstKnown, no, unknown, yes } from '../../../common/values/answer.ts';
 import { isPlanted } from '../../../diagnose/judge/causes/security/planted-names.ts';
-import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
-import { ConnectionLost, parseConfig, parseInfo } from '../../../redis/index.ts';
+import { infoNumber, isAbove, sumOfReported } from '../../../facts/servers/info.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
+import { type Ask, ConnectionLost, parseConfig, parseInfo, RedisError } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { backupErrors } from '../errors.ts';
 import { diskOf } from '../server-disk.ts';
-import { askPrimaries } from './ask-primaries.ts';
-import type { SourceGroup } from './source-group.ts';
+import { askPrimaries, type PrimaryAnswer } from './ask-primaries.ts';
+import { sourceErrors, userOf } from './errors.ts';
+import { type Candidate, groupOf, type SourceGroup } from './source-group.ts';
 
 /** Clocks differ, and servers give their start in whole seconds. */
 const clockToleranceSeconds = 60;
 
+/** Whether a server writes what it sends to a replica into its own snapshot file first, as all do before 7.0. */
+const sendsByFile = (ask: Ask): Promise<Answer> =>
+  firstKnown(
+    async () => {
+      const [reply = null] = await ask([['CONFIG', 'GET', 'repl-diskless-sync']]);
+      const value = parseConfig(reply)?.get('repl-diskless-sync');
+      if (value !== undefined) return answerBy(value === 'no');
+      // A server without this setting is of another make.
+      return reply instanceof RedisError ? unknown('it refuses CONFIG GET') : no();
+    },
+    // Managed services refuse both.
+    async () => ((await ask([['REPLCONF', 'capa', 'eof']]))[0] instanceof RedisError ? no() : null),
+  );
+
+const holdsKeys = ({ ask, usedDatabases }: PrimaryAnswer): Promise<Answer> =>
+  firstKnown(
+    async () => {
+      const used = await usedDatabases();
+      return used === null ? unknown("it doesn't count its keys for this user") : answerBy(used.length > 0);
+    },
+    async () => (Number((await ask([['DBSIZE']]))[0]) > 0 ? yes : null),
+  );
+
 /**
- * A server with `repl-diskless-sync no`, the default before 7.0, writes what it sends into its own snapshot file first.
- * One that keeps a log and came up empty, as that was missing, has not read the file: its data may lie there and
- * nowhere else. Throws `backup/server-empty` where nothing else is there to be saved, or where its files show that.
+ * A server that keeps a log and came up empty, as that was missing, has not read its snapshot file: its data may lie
+ * there and nowhere else. Throws `backup/server-empty` if a backup could overwrite that file, and `backup/needs-info`
+ * if the user may not find out.
  */
 export async function assertNoneLost(
   target: Target,
@@ -25,31 +51,37 @@ export async function assertNoneLost(
   const isHere = isOnThisMachine(target);
   if (!isHere && groups.some(({ holdsKeys }) => holdsKeys)) return;
   let isEmpty = true;
-  let endangered: string | null = null;
+  let danger: { server: string; byFile: Answer; hasInfo: boolean } | null = null;
   try {
-    for await (const { endpoint, replies, usedDatabases } of askPrimaries(
-      target,
-      [['INFO'], ['CONFIG', 'GET', 'repl-diskless-sync']],
-      signal,
-      groups,
-    )) {
+    for await (const primary of askPrimaries(target, [['INFO']], signal, groups)) {
+      const { endpoint, replies, ask } = primary;
       const info = parseInfo(replies[0] ?? null);
-      if (info === undefined) return;
-      isEmpty &&= !(await usedDatabases())?.length;
-      if (!isEmpty && !isHere) return;
-      const uptime = infoNumber(info, 'uptime_in_seconds');
-      const savedAt = infoNumber(info, 'rdb_last_save_time');
-      const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + clockToleranceSeconds);
-      const isDiskless = parseConfig(replies[1] ?? null)?.get('repl-diskless-sync') !== 'no';
-      if (info.get('aof_enabled') === '1' && !hasSaved && !isDiskless) endangered ??= endpoint.subject;
+      if (info === undefined && !isErrorOf(replies[0], 'no-right')) return;
+      isEmpty &&= (await holdsKeys(primary)).is !== 'yes';
+      if (!isEmpty && (!isHere || info === undefined)) return;
+      if (danger !== null || (info !== undefined && !mayHaveIgnoredSnapshot(info))) continue;
+      const byFile = await sendsByFile(ask);
+      if (byFile.is === 'no' || (byFile.is === 'unknown' && (await diskOf(info, ask))?.lastBytes === 0)) continue;
+      danger = { server: endpoint.subject, byFile, hasInfo: info !== undefined };
     }
   } catch (error) {
     // If a primary does not answer, its replicas may still be backed up.
     if (signal.aborted || !(isRediscueError(error) || error instanceof ConnectionLost)) throw error;
     return;
   }
-  if (endangered !== null && (isEmpty || (await hasIgnoredSnapshot(target, signal))))
-    throw backupErrors.serverEmpty({ server: endangered, isEmpty });
+  if (danger === null) return;
+  const { server, byFile, hasInfo } = danger;
+  const user = userOf(target);
+  if (!hasInfo) throw sourceErrors.needsInfo({ server, user, to: 'whether a backup could overwrite its only data' });
+  if (isEmpty || (byFile.is === 'yes' && (await hasIgnoredSnapshot(target, signal))))
+    throw backupErrors.serverEmpty({ server, isEmpty, ...(byFile.is === 'unknown' && { blindUser: user }) });
+}
+
+function mayHaveIgnoredSnapshot(info: ReadonlyMap<string, string>): boolean {
+  const uptime = infoNumber(info, 'uptime_in_seconds');
+  const savedAt = infoNumber(info, 'rdb_last_save_time');
+  const hasSaved = uptime !== undefined && isAbove(savedAt, Date.now() / 1000 - uptime + clockToleranceSeconds);
+  return info.get('aof_enabled') === '1' && !hasSaved;
 }
 
 /** An app soon writes new keys. Then only the server's files show what it hasn't loaded. */
@@ -62,34 +94,38 @@ async function hasIgnoredSnapshot(target: Target, signal: AbortSignal): Promise<
 }
 
 /**
- * Such a server would also write an intruder's file, or fill its disk and then refuse all writes. Throws
- * `backup/planted-file` and `backup/no-disk-space`, unless a replica can be used.
+ * Why a server must not be asked for a snapshot: it would write an intruder's file (`backup/planted-file`), or fill
+ * its disk and then crash or refuse all writes (`backup/no-disk-space`). `isSpare`: another server has the same data,
+ * so any doubt is enough.
  */
-export async function assertSafeToSync(
+export async function objectionToSync(
+  candidate: Candidate,
   target: Target,
-  groups: readonly SourceGroup[],
   signal: AbortSignal,
-): Promise<void> {
-  const names = ['dir', 'dbfilename', 'repl-diskless-sync'];
-  const alone = groups.filter(({ candidates }) => candidates.length === 1);
+  { isSpare = false } = {},
+): Promise<Error | null> {
+  const server = candidate.endpoint.subject;
   try {
-    for await (const { endpoint, replies, ask } of askPrimaries(
-      target,
-      names.map((name) => ['CONFIG', 'GET', name]),
-      signal,
-      alone,
-    )) {
-      const [folder = '', file = '', diskless] = names.map((name, at) => parseConfig(replies[at] ?? null)?.get(name));
-      if (diskless !== 'no') continue;
-      if (isPlanted(folder, file))
-        throw backupErrors.plantedFile({ server: endpoint.subject, file: `${folder}/${file}` });
-      const disk = await diskOf(parseInfo((await ask([['INFO']]))[0] ?? null), ask);
-      if (disk === null || disk.snapshotBytes <= disk.freeBytes) continue;
-      const { freeBytes, snapshotBytes: neededBytes } = disk;
-      throw backupErrors.noDiskSpace({ server: endpoint.subject, freeBytes, neededBytes, work: 'snapshot' });
+    for await (const { ask } of askPrimaries(target, [], signal, [groupOf(candidate)])) {
+      const byFile = await sendsByFile(ask);
+      if (byFile.is === 'no') break;
+      const [reply = null, ...settings] = await ask([
+        ['INFO'],
+        ...(byFile.is === 'yes' ? ['dir', 'dbfilename'] : []).map((name) => ['CONFIG', 'GET', name]),
+      ]);
+      const [folder = '', file = ''] = settings.flatMap((each) => [...(parseConfig(each)?.values() ?? [])]);
+      if (isPlanted(folder, file)) return backupErrors.plantedFile({ server, file: `${folder}/${file}` });
+      const info = parseInfo(reply);
+      const disk = await diskOf(info, ask);
+      if (isSpare && info?.get('rdb_last_bgsave_status') === 'err') return new Error(`${server} can't save`);
+      const neededBytes = Math.max(disk?.grownBytes ?? 0, isSpare && info ? sumOfReported(info, 'used_memory') : 0);
+      if (disk === null || neededBytes <= disk.freeBytes) break;
+      const blind = byFile.is === 'unknown' && { blindUser: userOf(target) };
+      return backupErrors.noDiskSpace({ server, freeBytes: disk.freeBytes, neededBytes, work: 'snapshot', ...blind });
     }
   } catch (error) {
     // Some proxies close the connection for CONFIG.
     if (signal.aborted || !(error instanceof ConnectionLost)) throw error;
   }
+  return null;
 }

@@ -1,4 +1,6 @@
-import { type Command, RedisError, type Reply, text } from '../../../redis/index.ts';
+import { type Answer, answerBy, firstKnown, no, unknown } from '../../../common/values/answer.ts';
+import { isErrorOf } from '../../../redis/errors/reply.ts';
+import { type Command, type Reply, text } from '../../../redis/index.ts';
 import { lengthOf, listpackOf, stringOf, timeOf } from './encode-rdb.ts';
 
 /** A value as a snapshot has it: the number of its type, and what follows the key. */
@@ -41,7 +43,9 @@ export async function readValue(key: Buffer, source: ValueSource): Promise<Encod
     }
     case 'hash': {
       const items = (await one('HGETALL', key)) as Buffer[];
-      if (await hasFieldTtls(key, items, source)) return 'a hash whose fields have TTLs';
+      const ttls = await hasFieldTtls(key, items, source);
+      if (ttls.is === 'yes') return 'a hash whose fields have TTLs';
+      if (ttls.is === 'unknown') return `a hash whose fields may have TTLs (${ttls.why})`;
       return collection(valueTypes.hash, items.length / 2, items.map(stringOf));
     }
     case 'zset': {
@@ -62,11 +66,20 @@ function scoreOf(score: Buffer): Buffer {
   return bytes;
 }
 
-/** A server that refuses the question has no such TTLs. */
-async function hasFieldTtls(key: Buffer, items: readonly Buffer[], source: ValueSource): Promise<boolean> {
+function hasFieldTtls(key: Buffer, items: readonly Buffer[], { call }: ValueSource): Promise<Answer> {
   const fields = items.filter((_, index) => index % 2 === 0);
-  const left = await source.call(['HPTTL', key, 'FIELDS', String(fields.length), ...fields]);
-  return !(left instanceof RedisError) && (left as number[]).some((ms) => ms > 0);
+  return firstKnown(
+    async () => {
+      const left = await call(['HPTTL', key, 'FIELDS', String(fields.length), ...fields]);
+      if (isErrorOf(left, 'no-right')) return unknown('the user may not run HPTTL');
+      // A server without the command has no such TTLs.
+      return answerBy(Array.isArray(left) && left.some((ms) => Number(ms) > 0));
+    },
+    async () => {
+      const counts = text(await call(['INFO', 'keyspace']))?.match(/(?<=subexpiry=|keys_with_volatile_items=)\d+/g);
+      return counts?.every((count) => count === '0') ? no() : null;
+    },
+  );
 }
 
 type One = (...command: Command) => Promise<Reply>;

@@ -29,6 +29,14 @@ export interface LostSlots {
   why: string;
 }
 
+/** One server by itself. */
+export const groupOf = (candidate: Candidate): SourceGroup => ({
+  candidates: [candidate],
+  slots: null,
+  isWatched: false,
+  replicationId: null,
+});
+
 /** If a replica was named, it stays. */
 export function withoutReplicas(group: SourceGroup): SourceGroup {
   const candidates = group.candidates.filter(({ role }) => role === 'primary');

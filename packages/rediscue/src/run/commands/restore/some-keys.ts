@@ -112,9 +112,10 @@ export async function restoreSomeKeys(
   };
   if (request.dryRun) return { kind, plan, outcome: 'planned', document: { ...document, restored: false } };
   // A full cache evicts for every write anyway.
-  const isRoutine =
-    shortage !== null && shortage.policy !== 'noeviction' && (await evictionFor(bytes, { target, signal })) === null;
-  if (!request.acceptsDataLoss && !isRoutine) refuseShortage(name, shortage);
+  if (!request.acceptsDataLoss) {
+    const isRoutine = (await evictionFor(bytes, { target, signal })) === null && shortage?.policy !== 'noeviction';
+    if (!isRoutine) refuseShortage(name, shortage);
+  }
   const change = { ...to, waiver: isWaived ? '--no-backup' : null, as: '--to' };
   if (!(await mayChangeData(plan, change, errors.noConsent({ what: name }), request, context)))
     return { kind, plan, outcome: 'declined' };

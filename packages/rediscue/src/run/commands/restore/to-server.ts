@@ -10,11 +10,12 @@ import { previewRestore } from '../../../data/backup/restore/preview.ts';
 import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
 import { shortageOf } from '../../../data/backup/restore/shortage.ts';
 import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
-import { assertWritable, type RestoredData } from '../../../data/backup/restore/to-server.ts';
+import { assertWritable } from '../../../data/backup/restore/to-server.ts';
 import { indexWarning, readIndexes } from '../../../data/backup/search-indexes.ts';
 import { assertDiskTakes } from '../../../data/backup/server-disk.ts';
 import { mayChangeData } from '../../guard/consent.ts';
 import { refuseShortage } from '../../harms/harms.ts';
+import { type RestoredWhole, shortfallsOf } from '../../keys/restored-whole.ts';
 import { restoreServer } from '../../operations/restore-server.ts';
 import type { ServerDocument } from './document.ts';
 import type { RestoreRequest, RestoreResult, ServerPlan } from './request.ts';
@@ -22,7 +23,7 @@ import type { RestoreSource } from './source.ts';
 import { type NamedTarget, performRestore, safetyScratchOf } from './step.ts';
 
 export type ServerRestore = RestoreResult<ServerPlan, RestoredServer, ServerDocument>;
-export type RestoredServer = RestoredData & { keptAs: string | null };
+export type RestoredServer = RestoredWhole & { keptAs: string | null };
 
 export async function restoreAllData(
   into: NamedTarget,
@@ -110,9 +111,27 @@ export async function restoreAllData(
     safety: isKept ? await safetyScratchOf(request, context, into.target) : null,
   });
   const done = await performRestore<RestoredServer>(operation, into, source, request, context);
-  const { keys, expired, missing, isCompared = true, keptAs, losses = [], strayKeys = null } = done.data;
+  const {
+    keys,
+    expired,
+    missing,
+    isCompared = true,
+    keptAs,
+    losses = [],
+    strayKeys = null,
+    savedWrites = [],
+  } = done.data;
   const isExact = missing === null && isCompared && losses.length === 0;
   const counts = { keys, expiredKeys: expired, missingKeys: missing ?? 0, isExact };
-  const result = { restored: true as const, ...counts, losses, strayKeys, replacedKeys: present, keptAs };
+  const result = {
+    restored: true as const,
+    ...counts,
+    losses,
+    strayKeys,
+    replacedKeys: present,
+    keptAs,
+    savedWrites,
+    shortfalls: shortfallsOf(done.data),
+  };
   return { kind, plan, outcome: 'restored', ...done, document: { ...document, ...result } };
 }

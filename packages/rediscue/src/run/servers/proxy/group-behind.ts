@@ -1,15 +1,14 @@
-import { isRediscueError } from '../../../common/errors/errors.ts';
 import { type Address, addressText, parseAddress } from '../../../common/network/address.ts';
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
 import { findSources } from '../../../data/backup/sources/find.ts';
-import { isOffLimits } from '../../../diagnose/sources/probes/app/logged-addresses.ts';
+import { openSentinel } from '../../../data/group/ask-sentinels.ts';
+import { onlyIfUnusable } from '../../../data/group/unusable.ts';
 import { countHelloListeners } from '../../../diagnose/sources/probes/hellos.ts';
 import { endpointsOf, openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { provenSentinels } from '../../../diagnose/sources/probes/proven-sentinels.ts';
-import { resolveHost } from '../../../diagnose/sources/probes/wire/resolve.ts';
 import { withRenderedPorts } from '../../../diagnose/targets/rendered-ports.ts';
-import { type Command, ConnectionLost, parseClientList, parseInfo, text } from '../../../redis/index.ts';
-import { announcedAt, type Endpoint, type Target } from '../../../redis/target/index.ts';
+import { type Command, parseClientList, parseInfo, text } from '../../../redis/index.ts';
+import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { otherWayTo } from './other-way.ts';
 
 /** The Sentinels of the primary that the address of a single server leads to. */
@@ -43,10 +42,7 @@ export async function groupBehind(given: Target, surroundings: Surroundings): Pr
   const mayBeRendered = given.routes === undefined && isOwnMachine(entry.host);
   const request = { environment, budgetMs: answerMs };
   const target = mayBeRendered ? await withRenderedPorts(given, request, signal) : given;
-  const named = sentinels
-    .flatMap((each) => parseAddress(each) ?? [])
-    // Their loopback address is not ours.
-    .filter(({ host }) => !isOwnMachine(host) || isOwnMachine(entry.host));
+  const named = sentinels.flatMap((each) => parseAddress(each) ?? []);
   const usable = await Promise.all(named.map((each) => isSentinel(each, entry, target, signal)));
   // As the addresses of a target, names that only containers know would be diagnosed as a fault.
   const addresses = named
@@ -99,22 +95,8 @@ async function hear(entry: Endpoint, target: Target, signal: AbortSignal, alsoIf
   }
 }
 
-/** It is opened as an announced server, so that the rules for those decide whether it gets the credentials. */
-async function isSentinel({ host, port }: Address, by: Endpoint, target: Target, signal: AbortSignal) {
-  const endpoint = announcedAt(host, port, by);
-  if (target.routes?.[endpoint.subject] === undefined) {
-    const { addresses } = await resolveHost(host, (ms) => ms, signal);
-    if (addresses.some(({ address }) => isOffLimits(address))) return false;
-  }
-  const opened = await openServer(endpoint, target, signal, answerMs).catch(onlyIfUnusable(signal));
+async function isSentinel(address: Address, by: Endpoint, target: Target, signal: AbortSignal): Promise<boolean> {
+  const opened = await openSentinel(address, by, target, signal);
   opened?.connection.close();
-  return opened?.speaks === 'sentinel';
+  return opened !== null;
 }
-
-const onlyIfUnusable =
-  (signal: AbortSignal) =>
-  (error: unknown): null => {
-    signal.throwIfAborted();
-    if (isRediscueError(error) || error instanceof ConnectionLost) return null;
-    throw error;
-  };

@@ -5,6 +5,7 @@ import { jsonText } from '../../../../common/values/json.ts';
 import type { PointInTime } from '../../../../data/archive/restore.ts';
 import { restoreBackup } from '../../../../run/commands/restore/index.ts';
 import type { RestoreRequest, SomeKeys } from '../../../../run/commands/restore/request.ts';
+import { shortfallsOf } from '../../../../run/keys/restored-whole.ts';
 import { asking } from '../../../callbacks.ts';
 import type { Outcome, World } from '../../../command.ts';
 import { withVerdict } from '../../../run/guarded.ts';
@@ -50,7 +51,9 @@ export async function runRestore(
     };
   const stdout = options.json ? jsonText(restore.document) : `${restoredLines(restore).join('\n')}\n`;
   if (restore.kind === 'folder') return { status: 0, stdout };
-  return withVerdict({ status: restore.data.losses?.length ? 1 : 0, stdout }, restore.verdict, options.json);
+  const isShort =
+    restore.kind === 'server' ? shortfallsOf(restore.data).length > 0 : restore.data.lateWrites?.unreplaced;
+  return withVerdict({ status: isShort || restore.data.losses?.length ? 1 : 0, stdout }, restore.verdict, options.json);
 }
 
 function destinationOf({ to, dir }: RestoreCall['options']): RestoreRequest['to'] {

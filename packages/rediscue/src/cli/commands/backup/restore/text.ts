@@ -20,7 +20,8 @@ import type {
 import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts';
 import type { RestoredFolders } from '../../../../run/commands/restore/to-folder.ts';
 import type { RestoredServer } from '../../../../run/commands/restore/to-server.ts';
-import { lateWritesNotes } from '../../../../run/keys/late-writes.ts';
+import { lateWritesFailure, lateWritesNotes } from '../../../../run/keys/late-writes.ts';
+import { collisionLines, shortfallsOf } from '../../../../run/keys/restored-whole.ts';
 import { shrunkWarning } from '../shrunk-warning.ts';
 
 export function planText(plan: RestorePlan): string {
@@ -142,6 +143,7 @@ function serverLines(
   const { keys, expired, missing, keptAs: kept, losses, strayKeys } = restored;
   return [
     `Restored ${plural(keys, 'key')} to ${name}. ${proofText(restored)}`,
+    ...shortfallsOf(restored).map((why) => `But ${why}.`),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
     ...deletedIndexLines(restored.deletedIndexes),
@@ -150,6 +152,7 @@ function serverLines(
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),
     ...(missing ? [`These programs have deleted ${plural(missing, 'key')} of the backup again.`] : []),
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
+    ...collisionLines(restored),
     ...undoLine(undoId),
     ...source.notes,
   ];
@@ -190,11 +193,7 @@ function keysPlan(plan: KeysPlan): string {
     ...(isWaived ? ['Their current values are not saved first: they will be lost.'] : []),
     ...(isKept ? [`A verified copy of the current data is saved first, in ${store.address}.`] : []),
     ...(isKept && overwrite
-      ? [
-          'Values that your app writes after that copy are saved in a file, unencrypted. They can be lost if ' +
-            'a key is over 1 MiB, if the server refuses DUMP, MEMORY USAGE, EVAL or RESTORE, or if the restore is ' +
-            'cut off. To be safe, stop your app first.',
-        ]
+      ? ['Values that your app writes after that copy are saved too, in an unencrypted file.']
       : []),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
@@ -217,7 +216,9 @@ function keysLines(
       ? []
       : [`${plural(left, 'key')} already existed and didn't change. To replace them, add --overwrite.`]),
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
-    ...(lateWrites ? lateWritesNotes(lateWrites) : []).map((note) => `${note}.`),
+    ...(lateWrites ? [lateWritesFailure(lateWrites) ?? [], lateWritesNotes(lateWrites)].flat() : []).map(
+      (note) => `${note}.`,
+    ),
     ...source.notes,
     ...undoLine(undoId),
   ];

@@ -1,0 +1,56 @@
+import { closeSync, fdatasyncSync, openSync, writeFileSync } from 'node:fs';
+import { until } from '../../../common/time/wait.ts';
+import type { Position, Replica } from '../../../redis/replication/index.ts';
+import type { SpaceGuard } from '../server-disk.ts';
+
+/** A server that sends nothing for so long, although it has more, isn't followed any more. */
+const stalledMs = 10_000;
+
+/** Writes all that a server does after its snapshot into a file, as commands. It counts for no client's WAIT. */
+export class Recorder implements AsyncDisposable {
+  readonly start: Position;
+  readonly #replica: Replica;
+  readonly #file: number;
+  readonly #recording: Promise<void>;
+  #offset: number;
+  #failure: Error | null = null;
+  #isEnded = false;
+
+  /** The snapshot must have been read. */
+  constructor(replica: Replica, file: string, assertSpace: SpaceGuard | null) {
+    this.start = replica.start;
+    this.#offset = replica.start.offset;
+    this.#replica = replica;
+    this.#file = openSync(file, 'wx', 0o600);
+    this.#recording = this.#record(assertSpace).catch((error: Error) => {
+      this.#failure = error;
+    });
+  }
+
+  async #record(assertSpace: SpaceGuard | null): Promise<void> {
+    for await (const { bytes, offset } of this.#replica.stream()) {
+      await assertSpace?.(bytes.length);
+      writeFileSync(this.#file, bytes);
+      this.#offset = offset;
+    }
+  }
+
+  /** Resolves when the disk has all up to this offset of the server's history. Throws why it never will. */
+  async reach(offset: number, signal: AbortSignal): Promise<void> {
+    while (this.#offset < offset) {
+      if (this.#failure !== null) throw this.#failure;
+      const before = this.#offset;
+      const hasMoved = () => this.#offset > before || this.#failure !== null;
+      if (!(await until(hasMoved, stalledMs, { signal, everyMs: 2 }))) throw new Error('the server stopped sending');
+    }
+    fdatasyncSync(this.#file);
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#isEnded) return;
+    this.#isEnded = true;
+    this.#replica[Symbol.dispose]();
+    await this.#recording;
+    closeSync(this.#file);
+  }
+}

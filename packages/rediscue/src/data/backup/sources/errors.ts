@@ -1,0 +1,28 @@
+import { defineErrors } from '../../../common/errors/errors.ts';
+import { quoted } from '../../../common/text/quoted.ts';
+import { adminWithPassword } from '../../../redis/target/admin.ts';
+import type { Target } from '../../../redis/target/index.ts';
+
+/** The user as which Rediscue works on a target. */
+export const userOf = (target: Target): string => (adminWithPassword(target) ?? target.fact).username ?? 'default';
+
+/** For a hint. */
+export const grantText = (user: string, right: string): string =>
+  `Let an administrator send this to every server: ACL SETUSER ${quoted(user)} ${right}`;
+
+interface NeedsInfo {
+  server: string;
+  user: string;
+  /** What only INFO shows. */
+  to: string;
+}
+
+export const sourceErrors = defineErrors({
+  needsInfo: {
+    code: 'backup/needs-info',
+    exit: 3,
+    when: "The user may not run INFO, and nothing else shows that the command can't destroy data.",
+    say: ({ server, to }: NeedsInfo) => `${server} refuses INFO, which shows ${to}`,
+    hint: ({ user }: NeedsInfo) => `Nothing was changed. ${grantText(user, '+info')}`,
+  },
+});

@@ -1,0 +1,67 @@
+import { until } from '../../../common/time/wait.ts';
+import { type Answer, no, unknown, yes } from '../../../common/values/answer.ts';
+import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
+import { type Ask, parseConfig, parseInfo, parseKeyspace } from '../../../redis/index.ts';
+
+type Info = ReadonlyMap<string, string>;
+
+const pollMs = 20;
+/** A replica that is behind doesn't keep the next source waiting for long. */
+const catchUpMs = 3000;
+/** The fewest bytes of the stream that add or remove a key: a short name in a long DEL. */
+const keyBytes = 7;
+
+/** What a replica is compared with. */
+export interface Original {
+  /** Null: any, as for addresses that Sentinels and clusters announce. */
+  replicationId: string | null;
+  /** The primary's INFO now. Undefined if it doesn't answer: its replicas are all that is left of it then. */
+  readInfo: () => Promise<Info | undefined>;
+}
+
+/**
+ * Whether a replica holds what its primary holds. A good offset doesn't show that: a replica may evict keys, or have
+ * taken writes of its own. And from here, another server may have its address.
+ */
+export async function holdsSameData(
+  ask: Ask,
+  { replicationId, readInfo }: Original,
+  signal: AbortSignal,
+): Promise<Answer> {
+  const original = await readInfo();
+  const written = infoNumber(original, 'master_repl_offset');
+  let info: Info | undefined;
+  const follows = () =>
+    info?.get('role') === 'slave' &&
+    info.get('master_link_status') === 'up' &&
+    (replicationId === null || info.get('master_replid') === replicationId);
+  const isDecided = async () => {
+    info = parseInfo((await ask([['INFO']]))[0] ?? null);
+    return !follows() || written === undefined || isAbove(infoNumber(info, 'slave_repl_offset'), written - 1);
+  };
+  // On a busy machine, the last answer may have been old when it was read.
+  const hasCaughtUp = (await until(isDecided, catchUpMs, { signal, everyMs: pollMs })) || (await isDecided());
+  if (info === undefined) return unknown('it refuses INFO');
+  if (!follows()) return no("it doesn't follow the primary");
+  if (!hasCaughtUp) return no('it is behind the primary');
+  if (info.get('slave_read_only') === '0') return no('it takes writes of its own');
+  if (await mayEvict(info, ask)) return no('it evicts keys by itself');
+  if (original === undefined || written === undefined) return yes;
+  const since = (infoNumber(info, 'slave_repl_offset') ?? written) - written;
+  return countDifference(original, info) <= since / keyBytes ? yes : no('it has other keys than the primary');
+}
+
+/** A replica leaves eviction to its primary, unless it is told otherwise. */
+async function mayEvict(info: Info, ask: Ask): Promise<boolean> {
+  if (!isAbove(infoNumber(info, 'maxmemory'), 0) || info.get('maxmemory_policy') === 'noeviction') return false;
+  const name = 'replica-ignore-maxmemory';
+  const ignores = parseConfig((await ask([['CONFIG', 'GET', name]]))[0] ?? null)?.get(name);
+  return ignores === undefined ? isAbove(infoNumber(info, 'evicted_keys'), 0) : ignores === 'no';
+}
+
+/** By how many keys two servers differ at least. */
+function countDifference(one: Info, other: Info): number {
+  const counts = new Map(parseKeyspace(one).map(({ database, keys }) => [database, keys]));
+  for (const { database, keys } of parseKeyspace(other)) counts.set(database, (counts.get(database) ?? 0) - keys);
+  return [...counts.values()].reduce((sum, keys) => sum + Math.abs(keys), 0);
+}

@@ -1,0 +1,32 @@
+import { plural } from '../../common/text/plural.ts';
+import { lossFailure } from '../../data/backup/restore/losses.ts';
+import type { RestoredData } from '../../data/backup/restore/to-server.ts';
+
+/** What a restore reports, with what it did about the writes of programs. */
+export interface RestoredWhole extends RestoredData {
+  /** Files with values that programs wrote during the restore, and that it replaced. */
+  savedWrites?: string[];
+  /** So many such values couldn't be saved, and so weren't replaced. */
+  leftWrites?: number;
+  /** Why the safety copy lacks the last writes. */
+  incompleteCopy?: string;
+}
+
+export const collisionLines = ({ savedWrites = [] }: RestoredWhole): string[] =>
+  savedWrites.map((file) => `Values that programs wrote during the restore, and that it replaced, are in ${file}.`);
+
+/** Why it doesn't count as done, apart from what the server can't store. Clauses. */
+export const shortfallsOf = ({ isUncounted, leftWrites, incompleteCopy }: RestoredWhole): string[] => [
+  ...(isUncounted ? ['it is unknown whether the keys have arrived: the user may run neither INFO nor DBSIZE'] : []),
+  ...(leftWrites
+    ? [
+        `programs wrote ${plural(leftWrites, 'key')} of the backup first, and those values stay: ` +
+          'they are over 1 MiB, or the user lacks +dump +pttl +memory|usage to save them. ' +
+          'Stop your apps, and restore again',
+      ]
+    : []),
+  ...(incompleteCopy === undefined ? [] : [incompleteCopy]),
+];
+
+export const failureOf = (restored: RestoredWhole): string | null =>
+  [lossFailure(restored.losses) ?? [], shortfallsOf(restored)].flat().join('. ') || null;
