@@ -65,7 +65,8 @@ export async function openCopy(stage: Place, name: string): Promise<Items> {
 }
 
 async function load(stage: Place, path: string): Promise<Items> {
-  const isCommands = path.endsWith('.resp');
+  // The copy of a step is a snapshot, which the server's last writes may follow.
+  const isCommands = /\.resp$|\/before-(run|undo)-[^/]*\.rdb$/.test(path);
   const config = { appendonly: isCommands || existsSync(join(path, 'appendonlydir')) ? 'yes' : 'no' };
   // Outside the project, where Rediscue would find its files.
   await using world = new World();

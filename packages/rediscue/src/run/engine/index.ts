@@ -131,8 +131,8 @@ async function doSteps(
       }
       if (record.state === 'done') seen.push(await compareStart(inRun));
       if (record.state !== 'begun') continue;
-      await using _ = await saveFirst(journal, operation, 'do', tools);
-      const result = await keepingData(inRun, () => step.do(record.saved, isResumed));
+      await using copies = await saveFirst(journal, operation, 'do', tools);
+      const result = await keepingData(inRun, () => copies.around(() => step.do(record.saved, isResumed)));
       const { text, data = null, failure = null, unsaved = null, warning = null } = result;
       const compared = await compareStart(inRun);
       seen.push(compared);
@@ -240,8 +240,9 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
         const wasSaved = record.state === 'done' && record.unsaved === null;
         // A step that failed without an effect, perhaps for want of a copy, needs none to be undone.
         const hadEffect = record.state !== 'failed' || state?.is !== 'before';
-        await using _ = hadEffect ? await saveFirst(journal, operation, 'undo', tools) : null;
-        const back = step.undo.bind(null, record.saved);
+        await using copies = hadEffect ? await saveFirst(journal, operation, 'undo', tools) : null;
+        const undoStep = step.undo.bind(null, record.saved);
+        const back = () => copies?.around(undoStep) ?? undoStep();
         const { result, verdict } = await undoingStart({ journal, index, way: 'undo', tools }, back);
         seen.push(verdict);
         const { text, failure = null, unsaved = null, warning = null, evictedKeys = 0 } = result;

@@ -16,10 +16,7 @@ import { primaryOf } from '../servers/role.ts';
 import type { RunServer } from '../servers/server.ts';
 import { saveSnapshot } from '../servers/snapshot.ts';
 import type { Tools } from '../servers/tools.ts';
-
-/** Writes continue after this time, whatever happens to us. */
-const pauseMs = 10_000;
-const renewMs = 3000;
+import { PrimaryCopy } from './primary-copy.ts';
 
 const notAsked: Held = { keys: null, expiring: 0 };
 
@@ -46,36 +43,55 @@ export async function copiesAhead(operations: readonly Operation[], way: Way, to
           ? "It can't be asked for a copy, so the run stops before that"
           : "A copy is saved first, in the run's folder";
       const isPrimary = held !== notAsked && (await primaryOf(await (other ?? tools).server(risk.server))) === null;
-      const pause = isPrimary ? ' It takes no writes meanwhile.' : '';
       notes.add(
         isPrimary && 'isUp' in risk
           ? `${risk.server} is no replica any more, and keeps ${heldText(held)}. ${then}.`
-          : `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.${pause}`,
+          : `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}. ${then}.`,
       );
     }
   return [...notes];
 }
 
+/** The copies for one step. Those of primaries get all later writes, until the step has ended. */
+export interface SavedFirst extends AsyncDisposable {
+  /** Does the step's work, once the copies have all writes until now. Throws `NotCopied`. */
+  around<Result>(work: () => Promise<Result>): Promise<Result>;
+}
+
 /**
  * Saves the keys that a step may remove or replace, and writes into the journal where they are, or that they are lost.
- * A primary takes no writes until the result is disposed of, because the copy would lack them. Throws `NotCopied`.
+ * Throws `NotCopied`.
  */
-export async function saveFirst(
-  journal: Journal,
-  operation: Operation,
-  way: Way,
-  tools: Tools,
-): Promise<AsyncDisposable> {
+export async function saveFirst(journal: Journal, operation: Operation, way: Way, tools: Tools): Promise<SavedFirst> {
   const { isWaived = false, start } = lossOf(operation, way);
   const lost: string[] = [];
-  const pauses: AsyncDisposable[] = [];
-  const resume = async (): Promise<void> => {
-    for (const pause of pauses) await pause[Symbol.asyncDispose]();
+  const primaries: { risk: AtRisk; held: Held; copy: PrimaryCopy }[] = [];
+  const dispose = async (): Promise<void> => {
+    for (const { copy } of primaries) await copy[Symbol.asyncDispose]();
+  };
+  const throwUnlessWaived = (error: unknown, risk: AtRisk, held: Held): void => {
+    if (tools.signal.aborted || !isOfServer(error)) throw error;
+    if (isWaived || tools.acceptsDataLoss) return;
+    throw new NotCopied(
+      `${risk.server} may lose ${heldText(held)} ${causeOf(risk)}, and no copy can be saved: ` +
+        (error as Error).message +
+        ('isUp' in risk ? `. ${wayToReplica(error)}` : ''),
+      `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`,
+    );
+  };
+  const closeCopies = async (): Promise<void> => {
+    for (const { risk, held, copy } of primaries) {
+      await copy.close({ isStopping: risk.by !== 'copying' }).catch((error: unknown) => {
+        throwUnlessWaived(error, risk, held);
+        copy.isWhole = false;
+      });
+      if (!copy.isWhole) journal.write({ event: 'lost', what: `writes to ${risk.server} after its copy` });
+    }
   };
   try {
     for (const risk of risksOf(operation, way)) {
       const { server } = risk;
-      // One that is declared as up gets no pause, so nothing needs this connection later.
+      // One that is declared as up isn't followed, so nothing needs this connection later.
       await using other = 'isUp' in risk ? await ofOtherTarget(server, tools) : null;
       const own = other ?? tools;
       const held = await heldOrDown(risk, own);
@@ -86,34 +102,31 @@ export async function saveFirst(
         if (!isRestart) lost.push(`any keys that only ${server} had (it couldn't be asked)`);
         continue;
       }
+      const path = newCopyFile(server, way, own);
+      let copy: PrimaryCopy | null = null;
       try {
         const at = await own.server(server);
         const primary = await primaryOf(at);
-        const pause = primary === null && !('isUp' in risk) ? await pauseWrites(at) : undefined;
-        if (pause) pauses.push(pause);
+        if (primary === null && !('isUp' in risk)) copy = new PrimaryCopy(at, path, own);
         tools.progress(`Saving ${heldText(held)} of ${server}`);
-        const copy = await copyOf(server, way, own);
+        const keys = await (copy?.save() ?? saveSnapshot(server, path, own));
+        const file = relative(own.project, path);
         // A replica may know its primary by a name that only containers resolve.
         const writable = 'isUp' in risk ? (start?.server ?? primary) : primary;
-        const restore = await restoreCommand(copy.file, risk, writable, journal.record.named, tools);
-        journal.write({ event: 'copied', server, ...copy, ...restore, login: loginOptions(server, own.target) });
-        if (pause === null) lost.push(`writes to ${server} after its copy`);
+        const restore = await restoreCommand(file, risk, writable, journal.record.named, tools);
+        journal.write({ event: 'copied', server, file, keys, ...restore, login: loginOptions(server, own.target) });
+        if (copy !== null) primaries.push({ risk, held, copy });
       } catch (error) {
-        if (tools.signal.aborted || !isOfServer(error)) throw error;
-        if (!isWaived && !tools.acceptsDataLoss)
-          throw new NotCopied(
-            `${server} may lose ${heldText(held)} ${causeOf(risk)}, and no copy can be saved: ` +
-              (error as Error).message +
-              ('isUp' in risk ? `. ${wayToReplica(error)}` : ''),
-            `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`,
-          );
+        await copy?.[Symbol.asyncDispose]();
+        rmSync(path, { force: true });
+        throwUnlessWaived(error, risk, held);
         lost.push(`${held.keys === null ? 'the keys' : heldText(held)} that ${server} had (no copy could be saved)`);
       }
     }
     for (const what of lost) journal.write({ event: 'lost', what });
-    return { [Symbol.asyncDispose]: resume };
+    return { around: (work) => closeCopies().then(work).finally(dispose), [Symbol.asyncDispose]: dispose };
   } catch (error) {
-    await resume();
+    await dispose();
     throw error;
   }
 }
@@ -164,31 +177,10 @@ async function savesOnStop(at: RunServer, info: ReadonlyMap<string, string>): Pr
   return Boolean(text(namedFields(reply)?.get('save'))) && info.get('rdb_last_bgsave_status') !== 'err';
 }
 
-/** Null if the server refuses. */
-async function pauseWrites(at: RunServer): Promise<AsyncDisposable | null> {
-  // Without the signal, because an interruption must end the pause, too. The step may have stopped the server.
-  const send = (...words: string[]) =>
-    at.connection.call(['CLIENT', ...words], { timeoutMs: pauseMs }).catch(() => null);
-  const pause = () => send('PAUSE', String(pauseMs), 'WRITE');
-  if (text(await pause()) !== 'OK') return null;
-  const renewal = setInterval(pause, renewMs);
-  return {
-    [Symbol.asyncDispose]: async () => {
-      clearInterval(renewal);
-      await send('UNPAUSE');
-    },
-  };
-}
-
-async function copyOf(server: string, way: Way, tools: Tools): Promise<{ file: string; keys: number }> {
+function newCopyFile(server: string, way: Way, tools: Tools): string {
   const name = `before-${way === 'do' ? 'run' : 'undo'}-${server.replace(/\W+/g, '-')}`;
   let file = join(tools.folder, `${name}.rdb`);
   // The copy of an earlier attempt may have keys that are gone by now.
   for (let number = 2; existsSync(file); number += 1) file = join(tools.folder, `${name}-${number}.rdb`);
-  try {
-    return { file: relative(tools.project, file), keys: await saveSnapshot(server, file, tools) };
-  } catch (error) {
-    rmSync(file, { force: true });
-    throw error;
-  }
+  return file;
 }

@@ -28,7 +28,7 @@ import type { RunServer } from '../servers/server.ts';
 import type { Tools } from '../servers/tools.ts';
 import { trySaving } from './save-data.ts';
 
-/** The pause has to outlast us if we are killed: the server would acknowledge writes into a deleted file. */
+/** No `WritePause`: it has to outlast us if we are killed, or the server acknowledges writes into a deleted file. */
 const pauseMs = 52 * weekMs;
 const unpauseWithinMs = 10_000;
 

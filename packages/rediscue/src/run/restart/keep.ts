@@ -17,11 +17,12 @@ import { isOfServer } from '../servers/reading.ts';
 import type { RunServer } from '../servers/server.ts';
 import { saveSnapshot } from '../servers/snapshot.ts';
 import type { Tools } from '../servers/tools.ts';
+import { WritePause } from '../servers/write-pause.ts';
 import type { Before } from './before.ts';
 import { letExpire, newCopyFolder } from './copies.ts';
 import { allInfo, drawSample } from './keys.ts';
 
-/** Writes continue after this time, also if the server ignores its stop, or we are killed. */
+/** Writes continue after this time, also if the server ignores its stop. */
 const pauseMs = 10_000;
 /** A server of this size saves in a fraction of a second, so its writes can wait for one more snapshot. */
 const smallBytes = 32 * 1024 ** 2;
@@ -69,8 +70,7 @@ export class Keeper implements AsyncDisposable {
   readonly #start: PlannedStart;
   readonly #before: Before;
   readonly #tools: Tools;
-  #paused: RunServer | null = null;
-  #pausedAt: number | null = null;
+  #writePause: WritePause | null = null;
   #isOver = false;
   #stop: Promise<unknown> = Promise.resolve();
 
@@ -137,7 +137,7 @@ export class Keeper implements AsyncDisposable {
     if (!mayBeOnlyCopy) this.#before.spare.push(relative(tools.folder, older));
 
     if (stopsAtOnce) await this.#pause(at);
-    const pausedAt = this.#pausedAt;
+    const pause = this.#writePause;
     const info = await allInfo(at);
     const last = {
       info: Object.fromEntries(info),
@@ -148,7 +148,7 @@ export class Keeper implements AsyncDisposable {
     this.#before.last = last;
     this.#stop = this.#attempt(null, async () => {
       await until(() => at.connection.lost || this.#isOver, Number.POSITIVE_INFINITY, { everyMs: 5 });
-      last.isExact = pausedAt !== null && performance.now() - pausedAt < pauseMs;
+      last.isExact = pause?.hasHeld ?? false;
       const { copy } = this.#before;
       if (copy !== null) copy.isLatest &&= last.isExact;
       if (copy === null || copy.isLatest || hasLog || !at.connection.lost) return;
@@ -223,19 +223,15 @@ export class Keeper implements AsyncDisposable {
     }
   }
 
+  /** There is only one: a second would add to the time for which the Sentinels get no answer. */
   async #pause(at: RunServer): Promise<boolean> {
-    const [reply] = await at.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
-    if (String(reply) !== 'OK') return false;
-    const hasLapsed = this.#pausedAt !== null && performance.now() - this.#pausedAt > pauseMs;
-    if (hasLapsed && this.#before.copy) this.#before.copy.isLatest = false;
-    [this.#paused, this.#pausedAt] = [at, performance.now()];
-    return true;
+    this.#writePause ??= await WritePause.begin(at, this.#tools, { limitMs: pauseMs });
+    return this.#writePause?.hasHeld ?? false;
   }
 
-  /** Without the signal, because an interruption must end the pause, too. */
   async #unpause(): Promise<void> {
-    await this.#paused?.connection.ask([['CLIENT', 'UNPAUSE']], { timeoutMs: pauseMs });
-    this.#paused = null;
+    await this.#writePause?.[Symbol.asyncDispose]();
+    this.#writePause = null;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

@@ -4,24 +4,31 @@ import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { bytes } from '../../common/text/bytes.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
-import { isWatched } from '../../data/backup/sources/find.ts';
+import { isHarmlessToFollow } from '../../data/backup/gap/gap.ts';
 import { openSnapshot } from '../../data/backup/sources/open-snapshot.ts';
 import { objectionToSync } from '../../data/backup/sources/own-snapshot.ts';
 import { scanServer } from '../../data/backup/sources/scan.ts';
 import { type Candidate, groupOf } from '../../data/backup/sources/source-group.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
-import { RedisError } from '../../redis/index.ts';
+import { type Connection, RedisError } from '../../redis/index.ts';
+import { Replica } from '../../redis/replication/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { endpointNamed, type RunServer } from './server.ts';
 import type { Tools } from './tools.ts';
+import { hasSentinels } from './write-pause.ts';
 
 const resetMs = 10_000;
 
 /**
  * Saves all data of one server as an RDB file, which is checked while it arrives, and is on the disk in the end.
- * Returns how many keys it has.
+ * Returns how many keys it has. `follow` takes over the connection, if the server's later writes can be had from it.
  */
-export async function saveSnapshot(server: string, file: string, tools: Tools): Promise<number> {
+export async function saveSnapshot(
+  server: string,
+  file: string,
+  tools: Tools,
+  follow?: (replica: Replica) => Promise<void>,
+): Promise<number> {
   const { target, signal, project } = tools;
   const at = await tools.server(server);
   const info = await at.info();
@@ -34,8 +41,7 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
     });
   const endpoint = await endpointNamed(server, target, project, signal);
   const candidate: Candidate = { endpoint, role: info.has('master_link_status') ? 'replica' : 'primary' };
-  const hasSentinels = target.fact.primaryName != null || (await isWatched(at.connection, signal));
-  const group = { ...groupOf(candidate), isWatched: hasSentinels };
+  const group = { ...groupOf(candidate), isWatched: await hasSentinels(at, tools) };
   await using _diskless = await withoutFile(at, candidate, tools);
   // A replica without a link sends no snapshot, but it still answers reads.
   const isCutOff = info.get('master_link_status') === 'down';
@@ -45,10 +51,16 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
     (await at.all([['DBSIZE']])).some((reply) => reply instanceof RedisError && reply.code === 'MASTERDOWN');
   await using _stale = refusesReads ? await turnedOn(at, 'replica-serve-stale-data') : null;
   await using _reads = isClusterReplica ? await withReadsWhileDown(at) : null;
+  let isFollowed = false;
+  const greeting = async (connection: Connection) => {
+    isFollowed = follow !== undefined && (await isHarmlessToFollow(connection, signal));
+    return { snapshotOnly: !isFollowed };
+  };
   const { replica } = await (isCutOff
     ? scanServer(group, target, signal, { isClusterReplica })
-    : openSnapshot(group, target, signal));
-  using _ = replica;
+    : openSnapshot(group, target, signal, { greeting }));
+  let isKept = false;
+  using _ = { [Symbol.dispose]: () => isKept || replica[Symbol.dispose]() };
   const { Examination } = await import('../../data/backup/examination.ts');
   const examination = new Examination(replica.snapshotBytes);
   const examined = async function* (chunks: AsyncIterable<Buffer>) {
@@ -61,6 +73,10 @@ export async function saveSnapshot(server: string, file: string, tools: Tools): 
   await pipeline(replica.snapshot(), examined, createWriteStream(file, { mode: 0o600, flush: true }), { signal });
   const { damage, keys } = examination.end();
   if (damage !== null) throw backupErrors.snapshotDamaged({ server, why: damage });
+  if (isFollowed && replica instanceof Replica) {
+    await follow?.(replica);
+    isKept = true;
+  }
   return keys;
 }
 

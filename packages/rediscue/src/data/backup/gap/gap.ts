@@ -190,7 +190,7 @@ function positionIn(info: ReadonlyMap<string, string> | undefined): Position | n
 }
 
 /** Every follower counts for `min-replicas-to-write`. A primary that has too few replicas would take writes for us. */
-async function isHarmlessToFollow(connection: Connection, signal: AbortSignal): Promise<boolean> {
+export async function isHarmlessToFollow(connection: Connection, signal: AbortSignal): Promise<boolean> {
   const call = (...command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
   const info = parseInfo(await call('INFO', 'replication'));
   const good = infoNumber(info, 'min_slaves_good_slaves');

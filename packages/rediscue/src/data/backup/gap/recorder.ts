@@ -5,6 +5,8 @@ import type { SpaceGuard } from '../server-disk.ts';
 
 /** A server that sends nothing for so long, although it has more, isn't followed any more. */
 const stalledMs = 10_000;
+/** What a server has sent before it closed the connection arrives within this time. */
+const drainMs = 1000;
 
 /** Writes all that a server does after its snapshot into a file, as commands. It counts for no client's WAIT. */
 export class Recorder implements AsyncDisposable {
@@ -15,13 +17,14 @@ export class Recorder implements AsyncDisposable {
   #offset: number;
   #failure: Error | null = null;
   #isEnded = false;
+  #isAcknowledging = false;
 
-  /** The snapshot must have been read. */
-  constructor(replica: Replica, file: string, assertSpace: SpaceGuard | null) {
+  /** The snapshot must have been read. With `a`, the commands follow what the file has. */
+  constructor(replica: Replica, file: string, assertSpace: SpaceGuard | null, flags: 'wx' | 'a' = 'wx') {
     this.start = replica.start;
     this.#offset = replica.start.offset;
     this.#replica = replica;
-    this.#file = openSync(file, 'wx', 0o600);
+    this.#file = openSync(file, flags, 0o600);
     this.#recording = this.#record(assertSpace).catch((error: Error) => {
       this.#failure = error;
     });
@@ -32,6 +35,7 @@ export class Recorder implements AsyncDisposable {
       await assertSpace?.(bytes.length);
       writeFileSync(this.#file, bytes);
       this.#offset = offset;
+      if (this.#isAcknowledging) this.#replica.acknowledge(offset);
     }
   }
 
@@ -43,6 +47,19 @@ export class Recorder implements AsyncDisposable {
       const hasMoved = () => this.#offset > before || this.#failure !== null;
       if (!(await until(hasMoved, stalledMs, { signal, everyMs: 2 }))) throw new Error('the server stopped sending');
     }
+    fdatasyncSync(this.#file);
+  }
+
+  /** A server that shuts down waits for its replicas. From now on, all that is in the file is acknowledged. */
+  allowShutdown(): void {
+    this.#isAcknowledging = true;
+    this.#replica.acknowledge(this.#offset);
+    this.#replica.setServerStopping(true);
+  }
+
+  /** For a server that has stopped or become a replica: resolves when the disk has the rest of its stream. */
+  async drain(): Promise<void> {
+    await until(() => this.#failure !== null, drainMs, { everyMs: 2 });
     fdatasyncSync(this.#file);
   }
 

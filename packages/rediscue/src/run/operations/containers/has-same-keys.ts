@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
+import { dataFilesAt } from '../../../data/backup/from-files/data-files.ts';
 import { RedisError } from '../../../redis/index.ts';
 import { ContentDigest, type KeyRecord, readDump, SnapshotReader } from '../../../redis/rdb/index.ts';
 import type { RunServer } from '../../servers/server.ts';
@@ -22,6 +23,8 @@ class DumpDigest extends ContentDigest {
  * soon makes the same ones. Expired keys don't count.
  */
 export async function hasSameKeys(server: RunServer, file: string): Promise<boolean> {
+  // Writes follow the snapshot, so the app has changed its data since.
+  if ((await dataFilesAt(file))?.kind === 'log') return false;
   const aliveAt = Date.now();
   const [stored, live] = [new ContentDigest({ aliveAt }), new DumpDigest({ aliveAt })];
   const waiting: Key[] = [];
