@@ -19,7 +19,8 @@ export interface Expected {
 
 const logins = { errors: ['NOAUTH', 'WRONGPASS', 'NOPERM'] };
 /** These steps call `refusedWrites` for the former primary. */
-const failover = () => ({ errors: ['READONLY'] });
+const failover = ({ mayDelete = false }: { mayDelete?: boolean }) => ({ errors: ['READONLY'], ...lostKeys(mayDelete) });
+const lostKeys = (isAccepted: boolean): Expected => (isAccepted ? { otherData: true, evictions: true } : {});
 const forward = (expected: Expected) => (_: unknown, way: Way) => (way === 'do' ? expected : {});
 
 interface Settings {
@@ -51,6 +52,7 @@ export const expectations: Readonly<Record<string, (input: Settings, way: Way) =
   'check-clients': failover,
   'sentinel-failover': failover,
   'stack-failover': failover,
+  'cluster-failover': ({ mayDelete }) => lostKeys(mayDelete ?? false),
   'delete-keys': (_, way) => ({ addsData: way === 'undo' }),
   'trim-stream': (_, way) => ({ addsData: way === 'undo' }),
   'restore-keys': () => ({ addsData: true }),

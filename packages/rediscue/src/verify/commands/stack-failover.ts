@@ -8,6 +8,7 @@ import { parseTarget } from '../../redis/target/index.ts';
 import { performStep } from '../../run/engine/single-step.ts';
 import type { Verdict } from '../../run/harms/verdict.ts';
 import { stackFailover } from '../../run/operations/replication/stack-failover.ts';
+import { chooseInStack } from '../../run/runbooks/promote-replica/stack.ts';
 import { accept, startWriter } from '../../stack/acceptance/index.ts';
 import { untilUp } from '../../stack/await.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
@@ -45,12 +46,13 @@ type FailoverResult =
 
 /** `rediscue failover`: switches the primary of a stack, and measures what test clients wait. */
 export async function failOverStack(request: FailoverRequest, context: Context): Promise<FailoverResult> {
-  const { to } = request;
   const { signal } = context;
   const healedMs = Math.max(usualMs, context.budgetMs ?? 0);
   const { folder, stack } = openStack(request.dir, context);
   const before = await readStatus(folder, stack, signal);
-  const { primary, candidates } = partiesOf(stack, before, to);
+  const { primary, candidates: able } = partiesOf(stack, before, request.to);
+  const { to } = await chooseInStack(folder, able, { to: request.to, acceptsDataLoss: false }, signal);
+  const candidates = to === null ? able : [to];
   const from = stack.topology === 'cluster' ? null : primary.name;
   const plan: FailoverPlan = { from, to: candidates };
   if (request.dryRun) return { outcome: 'planned', document: { schema: 1, outcome: 'planned', to: candidates }, plan };

@@ -1,3 +1,5 @@
+import { numberText } from '../../../common/text/number-text.ts';
+import { plural } from '../../../common/text/plural.ts';
 import { until } from '../../../common/time/wait.ts';
 import { type Answer, no, unknown, yes } from '../../../common/values/answer.ts';
 import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
@@ -23,11 +25,37 @@ export interface Original {
  * Whether a replica holds what its primary holds. A good offset doesn't show that: a replica may evict keys, or have
  * taken writes of its own. And from here, another server may have its address.
  */
-export async function holdsSameData(
-  ask: Ask,
-  { replicationId, readInfo }: Original,
-  signal: AbortSignal,
-): Promise<Answer> {
+export async function holdsSameData(ask: Ask, primary: Original, signal: AbortSignal): Promise<Answer> {
+  const both = await readBoth(ask, primary, signal);
+  if ('is' in both) return both;
+  const { info, original, changedKeys } = both;
+  if (info.get('slave_read_only') === '0') return no('it takes writes of its own');
+  if (await mayEvict(info, ask)) return no('it evicts keys by itself');
+  if (original === undefined) return yes;
+  const differing = countMissing(original, info) + countMissing(info, original);
+  return differing <= changedKeys ? yes : no('it has other keys than the primary');
+}
+
+/** Whether a replica has as many keys as its primary now, whatever it may do later. `why` follows its name. */
+export async function holdsAllKeys(ask: Ask, primary: Original, signal: AbortSignal): Promise<Answer> {
+  const both = await readBoth(ask, primary, signal);
+  if ('is' in both || both.original === undefined) return unknown("it can't be compared with its primary");
+  const missing = countMissing(both.original, both.info);
+  const all = parseKeyspace(both.original).reduce((sum, { keys }) => sum + keys, 0);
+  return missing <= both.changedKeys
+    ? yes
+    : no(`has only ${numberText(all - missing)} of its primary's ${plural(all, 'key')}`);
+}
+
+interface Both {
+  info: Info;
+  original: Info | undefined;
+  /** How many keys the writes between the two answers can have added or removed. */
+  changedKeys: number;
+}
+
+/** The INFO of a primary, and that of its replica once it has come as far. Else why there are none to compare. */
+async function readBoth(ask: Ask, { replicationId, readInfo }: Original, signal: AbortSignal): Promise<Both | Answer> {
   const original = await readInfo();
   const written = infoNumber(original, 'master_repl_offset');
   let info: Info | undefined;
@@ -44,11 +72,8 @@ export async function holdsSameData(
   if (info === undefined) return unknown('it refuses INFO');
   if (!follows()) return no("it doesn't follow the primary");
   if (!hasCaughtUp) return no('it is behind the primary');
-  if (info.get('slave_read_only') === '0') return no('it takes writes of its own');
-  if (await mayEvict(info, ask)) return no('it evicts keys by itself');
-  if (original === undefined || written === undefined) return yes;
-  const since = (infoNumber(info, 'slave_repl_offset') ?? written) - written;
-  return countDifference(original, info) <= since / keyBytes ? yes : no('it has other keys than the primary');
+  if (written === undefined) return { info, original: undefined, changedKeys: 0 };
+  return { info, original, changedKeys: ((infoNumber(info, 'slave_repl_offset') ?? written) - written) / keyBytes };
 }
 
 /** A replica leaves eviction to its primary, unless it is told otherwise. */
@@ -59,9 +84,9 @@ async function mayEvict(info: Info, ask: Ask): Promise<boolean> {
   return ignores === undefined ? isAbove(infoNumber(info, 'evicted_keys'), 0) : ignores === 'no';
 }
 
-/** By how many keys two servers differ at least. */
-function countDifference(one: Info, other: Info): number {
+/** How many keys of one server the other lacks at least. */
+function countMissing(one: Info, other: Info): number {
   const counts = new Map(parseKeyspace(one).map(({ database, keys }) => [database, keys]));
   for (const { database, keys } of parseKeyspace(other)) counts.set(database, (counts.get(database) ?? 0) - keys);
-  return [...counts.values()].reduce((sum, keys) => sum + Math.abs(keys), 0);
+  return [...counts.values()].reduce((sum, keys) => sum + Math.max(0, keys), 0);
 }

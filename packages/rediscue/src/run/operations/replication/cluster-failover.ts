@@ -24,6 +24,8 @@ const Input = z.object({
   how: z.enum(['planned', 'voted', 'alone']),
   /** By hand, `voted` waits this long first. The run asks the replica instead. */
   waitSeconds: z.number().exactOptional(),
+  /** The user accepts that the new primary lacks keys. */
+  mayDelete: z.literal(true).exactOptional(),
 });
 type How = z.infer<typeof Input>['how'];
 

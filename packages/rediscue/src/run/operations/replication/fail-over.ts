@@ -23,6 +23,8 @@ const Input = z.object({
   to: z.string(),
   /** What the replica calls `from` now, and the address under which the primary lists `to`. */
   called: z.object({ from: z.string(), to: z.string() }).exactOptional(),
+  /** The user accepts that the new primary lacks keys. */
+  mayDelete: z.literal(true).exactOptional(),
 });
 
 /** How long the primary pauses writes for a replica that lags. Then it continues as if nothing had happened. */

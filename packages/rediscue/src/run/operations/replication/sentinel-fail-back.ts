@@ -4,7 +4,7 @@ import { until } from '../../../common/time/wait.ts';
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { clientsLeftOn } from '../../harms/readonly.ts';
-import type { Result } from '../../plan/operation.ts';
+import type { Result, Way } from '../../plan/operation.ts';
 import { save } from '../../saving/save.ts';
 import { answers } from '../../servers/answers.ts';
 import { writePrivately } from '../../servers/private-file.ts';
@@ -15,7 +15,8 @@ import type { Tools } from '../../servers/tools.ts';
 import { candidatesOf, failoverMs, finish, hasStarted, lostRole, pauseMs, relieve, tiltMs } from './sentinel-switch.ts';
 
 const setPriority = ['CONFIG', 'SET', 'replica-priority'];
-const priorityFile = 'replica-priority';
+/** Where a run keeps the priority of the replica that it prefers, one way and the other. */
+const priorityFiles = { do: 'successor-priority', undo: 'replica-priority' };
 
 /** Lets Sentinel fail over until `from` is the primary again. */
 export async function failBack(
@@ -23,8 +24,8 @@ export async function failBack(
   tools: Tools,
 ): Promise<string | Result> {
   const watcher = await tools.server(sentinel);
-  await restorePriority(from, tools);
-  await using _ = { [Symbol.asyncDispose]: () => restorePriority(from, tools) };
+  await restorePriority(from, 'undo', tools);
+  await using _ = { [Symbol.asyncDispose]: () => restorePriority(from, 'undo', tools) };
   await untilDecided(watcher, name, from, tools);
   const demoted = new Set<string>();
   let connected = '';
@@ -55,7 +56,7 @@ export async function failBack(
         });
       await finish(from, now, tools);
     }
-    await prefer(watcher, name, from, tools);
+    await prefer(watcher, name, from, 'undo', tools);
     ({ connected } = await relieve(watcher, name, now, tools));
     demoted.add(now);
   }
@@ -66,7 +67,14 @@ export async function failBack(
  * Gives a replica the best priority for a while. Among equals Sentinel takes the lowest run ID, so it would only
  * alternate between two servers.
  */
-async function prefer(sentinel: RunServer, name: string, replica: string, tools: Tools): Promise<void> {
+export async function prefer(
+  sentinel: RunServer,
+  name: string,
+  replica: string,
+  way: Way,
+  tools: Tools,
+): Promise<void> {
+  const priorityFile = priorityFiles[way];
   const candidates = () => candidatesOf(sentinel, name, tools);
   if ((await candidates()).every(({ address }) => address === replica)) return;
   const server = await tools.server(replica);
@@ -81,8 +89,8 @@ async function prefer(sentinel: RunServer, name: string, replica: string, tools:
 }
 
 /** Ends `prefer`, also after an interruption or a crash. Sentinel has saved the priority with the new role. */
-async function restorePriority(replica: string, { target, folder }: Tools): Promise<void> {
-  const file = join(folder, priorityFile);
+export async function restorePriority(replica: string, way: Way, { target, folder }: Tools): Promise<void> {
+  const file = join(folder, priorityFiles[way]);
   if (!existsSync(file)) return;
   await using group = new RunServers({ target, folder, signal: new AbortController().signal });
   await steadily(replica, { server: (each, ms) => group.get(each, ms) }, async (at) => {

@@ -7,6 +7,7 @@ import type { StackStatus } from '../../../stack/contract.ts';
 import { secretsOf } from '../../../stack/files/index.ts';
 import { layout } from '../../../stack/layout.ts';
 import { stackIn } from '../../../stack/owner.ts';
+import type { Stack } from '../../../stack/stack.ts';
 import { readStatus } from '../../../stack/status.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { refusedWrites } from '../../harms/readonly.ts';
@@ -20,6 +21,8 @@ const Input = z.object({
   from: z.string().nullable(),
   /** Null: the replica with the newest data. */
   to: z.string().nullable(),
+  /** The user accepts that the new primary lacks keys. */
+  mayDelete: z.literal(true).exactOptional(),
 });
 
 /** The supervisor of a stack makes a replica the primary. It pauses writes until the replica has them all. */
@@ -61,14 +64,25 @@ async function hasFailedOver({ folder, from, to }: z.infer<typeof Input>, tools:
   return to === null ? from !== null && !primaries.includes(from) : primaries.includes(to);
 }
 
+/** Logs in to a node of a stack as its supervisor. Throws `CheckFailed`. */
+export async function openNode(folder: string, node: Stack['nodes'][number], signal: AbortSignal): Promise<Session> {
+  const session = await Session.open({ path: layout(folder).member(node).socket }, null, () => undefined, signal);
+  try {
+    await session.call('AUTH', 'supervisor', (await secretsOf(folder)).supervisor);
+    return session;
+  } catch (error) {
+    session.close();
+    throw error;
+  }
+}
+
 /** `name` is null in a cluster, whose replicas redirect clients. */
 async function clientsLeftOn(folder: string, name: string | null, { signal }: Tools): Promise<string | null> {
   const node = stackIn(folder)?.nodes.find((each) => each.name === name);
   if (node === undefined) return null;
   let session: Session | undefined;
   try {
-    session = await Session.open({ path: layout(folder).member(node).socket }, null, () => undefined, signal);
-    await session.call('AUTH', 'supervisor', (await secretsOf(folder)).supervisor);
+    session = await openNode(folder, node, signal);
     return await refusedWrites(node.name, session.ask.bind(session), signal);
   } catch (error) {
     // A server that has stopped, or has disconnected everybody, keeps no clients.

@@ -21,28 +21,34 @@ import { noteStart } from '../../saving/arguments.ts';
 import { isOfServer } from '../../servers/reading.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { differences } from './differences.ts';
-
-/** A replica that may become the primary. */
-interface Successor {
-  name: string;
-  at: EndpointView | undefined;
-  /** Its primary. */
-  old: EndpointView | undefined;
-}
+import { acceptLoss, findLacking, lossOfKeys, type Successor } from './lacking-keys.ts';
+import type { PromotionOptions } from './options.ts';
 
 export interface Promotion extends Plan {
   successors: readonly Successor[];
+  /** A replica that the user could name instead, if the chosen one lacks keys. */
+  other?: string | undefined;
   /** The Sentinel that chooses among them, and its name for the primary. */
   chosenBy?: { server: string; name: string };
 }
 
-/** Adds what the successors lack to a plan. Throws `run/not-possible` if it would lock out an app that works now. */
-export async function compared({ successors, chosenBy, ...plan }: Promotion, situation: Situation): Promise<Plan> {
+/**
+ * Adds what the successors lack to a plan. Throws `run/not-possible` if it would lock out an app that works now, or
+ * lose keys of a running primary.
+ */
+export async function compared(
+  { successors, chosenBy, other, ...plan }: Promotion,
+  { to, acceptsDataLoss }: PromotionOptions,
+  situation: Situation,
+): Promise<Plan> {
   const { target } = situation;
   const tools: Tools = { ...situation.tools, target, folder: '', acceptsDataLoss: false, acceptsErrors: false };
   const first: Operation[] = [];
   const checks: Operation[] = [];
   const [notes, caveats] = [[...(plan.notes ?? [])], [...(plan.caveats ?? [])]];
+  const lacking = await findLacking(successors, situation);
+  for (const why of lacking.values()) notes.push(lossOfKeys(why, acceptsDataLoss, { to, other }));
+  const steps = lacking.size > 0 ? plan.operations.map(acceptLoss) : plan.operations;
   for (const { name, at, old } of successors) {
     if (at?.get('speak')?.state !== 'resp') {
       caveats.push(`${notChecked(`the users and settings of ${name}, which doesn't answer here`).why}.`);
@@ -61,7 +67,7 @@ export async function compared({ successors, chosenBy, ...plan }: Promotion, sit
     notes.push(`${rejection(name, tools)}. Your app can't use it until you ${userByHand(tools)}.`);
     if (!chosenBy || checks.length === 0) checks.push(checkLogin(chosenBy ?? { server: name, name: null }));
   }
-  return { ...plan, operations: [...first, ...plan.operations, ...checks], notes, caveats };
+  return { ...plan, operations: [...first, ...steps, ...checks], notes, caveats };
 }
 
 async function userStep(primary: string, server: string, tools: Tools): Promise<Operation> {

@@ -24,7 +24,7 @@ export const promoteReplica = defineRunbook({
   parameters: {
     to: { what: 'The new primary. Default: the replica with the newest data.', example: '10.0.0.7:6379' },
     fenced: { what: '`yes`: the old primary is switched off for good. You have checked that.', example: 'yes' },
-    'accept-data-loss': { what: 'yes: also if the replica has never copied the data.', example: 'yes' },
+    'accept-data-loss': { what: 'yes: also if the replica lacks keys, or has never copied the data.', example: 'yes' },
   },
   plan: async (surveyed, { to = null, fenced, 'accept-data-loss': accepted }) => {
     const given = { to, isFenced: fenced === 'yes', acceptsDataLoss: accepted === 'yes' };
@@ -33,8 +33,10 @@ export const promoteReplica = defineRunbook({
     if (ofStack !== null) return ofStack;
     const situation = await withClosedReplicas(surveyed);
     const promotion =
-      inCluster(situation, given) ?? withSentinel(situation, given) ?? (await withoutSentinel(situation, given));
-    const plan = await compared(promotion, situation);
+      inCluster(situation, given) ??
+      (await withSentinel(situation, given)) ??
+      (await withoutSentinel(situation, given));
+    const plan = await compared(promotion, given, situation);
     return { ...plan, diff: plan.operations.flatMap((operation) => roleEdits(operation, situation)) };
   },
 });

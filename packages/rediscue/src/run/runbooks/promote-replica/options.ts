@@ -9,7 +9,7 @@ export interface PromotionOptions {
   to: string | null;
   /** A person has made sure that the old primary stays off. */
   isFenced: boolean;
-  /** Also a replica that has no copy of the data. */
+  /** Also a replica that lacks keys, or has no copy of the data. */
   acceptsDataLoss: boolean;
 }
 

@@ -19,6 +19,7 @@ import { textsOf } from '../../servers/server.ts';
 import { sentinelTarget } from '../steps/sentinel-target.ts';
 import { type Promotion, refuseClosed } from './compare.ts';
 import { lossBy } from './empty-replica.ts';
+import { findLacking } from './lacking-keys.ts';
 import { lastingNames, listedAddress, namesOf } from './names.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
 
@@ -31,11 +32,13 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   const able = replicas.filter(({ old, between }) => between === 0 || !old || !isUsable(old));
   if (to !== null || able.length === 0) refuseClosed(situation, able.length === 0 ? null : to);
   // A running primary waits for a replica that lags, so one that accepts the app is better.
-  const ready = able.find(
+  const lacking = await findLacking(able, situation);
+  const whole = able.filter(({ name }) => !lacking.has(name));
+  const ready = whole.find(
     ({ at, old }) => old && isUsable(old) && isUsable(at) && at.info('master_link_status') === 'up',
   );
   const [meant, second] = able.filter(({ at }) => to !== null && namesOf(at).includes(to));
-  const best = to === null ? (ready ?? able[0]) : named(meant && !second ? meant.name : to, able);
+  const best = to === null ? (ready ?? whole[0] ?? able[0]) : named(meant && !second ? meant.name : to, able);
   const alone = view.endpoints.find((at) => roleOf(at) === 'primary' && at.infoNumber('connected_slaves') === 0);
   if (best === undefined && alone !== undefined)
     throw runErrors.notPossible({
@@ -62,7 +65,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   const caveats = unreachedServers(situation, [])
     .filter((name) => name !== old?.subject && name !== (source && addressText(source)))
     .map((name) => `Not reached, and not changed: ${name}. If it still belongs here, let it copy ${best.name}.`);
-  const about = { title: `Make ${best.name} the primary`, successors: [best], caveats };
+  const about = { title: `Make ${best.name} the primary`, successors: [best], other: ready?.name, caveats };
   if (source === undefined) return { ...about, operations: [promotion(best.at, null), ...follow(best.name)] };
   if (old && isUsable(old)) {
     const called = { from: addressText(source), to: listedAddress(old, best.at) };

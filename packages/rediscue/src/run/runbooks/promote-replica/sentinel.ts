@@ -15,10 +15,12 @@ import { sentinelFailover } from '../../operations/replication/sentinel-failover
 import type { Situation } from '../../plan/runbook.ts';
 import type { Promotion } from './compare.ts';
 import { lossBy } from './empty-replica.ts';
+import { findLacking } from './lacking-keys.ts';
 import { isStopped, notFenced, type PromotionOptions } from './options.ts';
 
 /** Sentinel chooses the replica, and makes the old primary a replica when it is back. Null: there is no Sentinel. */
-export function withSentinel({ view }: Situation, options: PromotionOptions): Promotion | null {
+export async function withSentinel(situation: Situation, options: PromotionOptions): Promise<Promotion | null> {
+  const { view } = situation;
   const { to, isFenced } = options;
   if (view.declared?.kind !== 'sentinel') return null;
   const [watcher] = watchersOf(view);
@@ -48,12 +50,18 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
   const patience = outdated && { downAfterMs: { usual: primary.downAfterMs, raised: outdated.acceptingMs } };
   // Sentinel takes the lowest priority, whatever data that replica has.
   const lowest = Math.min(...able.map(({ priority }) => priority));
-  const successors = able
-    .filter(({ priority }) => priority === lowest)
-    .map((replica) => {
-      const seen = endpointAt(view, replica);
-      return { name: seen?.subject ?? addressText(replica), at: seen, old };
-    });
+  const replicas = able.map((replica) => {
+    const seen = endpointAt(view, replica);
+    return { name: seen?.subject ?? addressText(replica), at: seen, old, replica };
+  });
+  const usually = replicas.filter(({ replica }) => replica.priority === lowest);
+  const lacking = await findLacking(replicas, situation);
+  // No priority is better than 1.
+  const mustSteer = lowest > 1 && usually.some(({ name }) => lacking.has(name));
+  const better = replicas
+    .toSorted((one, other) => one.replica.priority - other.replica.priority)
+    .find(({ name, at: seen }) => mustSteer && !lacking.has(name) && seen?.info('master_link_status') === 'up');
+  const successors = better ? [better] : usually;
   const chosen = successors.map((each) => each.at);
   const [empty] = chosen.every((each) => each !== undefined && isWithoutCopy(each)) ? chosen : [];
   const since = cutOff === null ? '' : `: ${cutOff}`;
@@ -61,7 +69,14 @@ export function withSentinel({ view }: Situation, options: PromotionOptions): Pr
   return {
     title: `Make a replica of ${from} the primary`,
     operations: [
-      sentinelFailover({ sentinel: at.subject, name: primary.name, from, isStopped: !isAlive, ...patience }),
+      sentinelFailover({
+        sentinel: at.subject,
+        name: primary.name,
+        from,
+        isStopped: !isAlive,
+        ...patience,
+        ...(better && { to: addressText(better.replica) }),
+      }),
     ],
     successors,
     chosenBy: { server: at.subject, name: primary.name },
