@@ -22,8 +22,12 @@ async function programPath(): Promise<string> {
   return serverProgram;
 }
 
-const targetAt = (port: number) =>
-  parseTarget(`redis://127.0.0.1:${port}`, { kind: 'argument', name: null, place: null }, {});
+const targetAt = (where: number | string) =>
+  parseTarget(
+    typeof where === 'string' ? where : `redis://127.0.0.1:${where}`,
+    { kind: 'argument', name: null, place: null },
+    {},
+  );
 
 /** What a server holds, and how many bytes of its stream made that. */
 export async function contentsOf(server: Server): Promise<{ offset: number; contents: ContentDigestResult }> {
@@ -65,12 +69,12 @@ async function contentsIn(rebuilt: RebuiltBackup): Promise<ContentDigestResult> 
 }
 
 /**
- * An archive of what listens on a port, in a folder of the world or another store. `end` resolves when everything is
+ * An archive of a port or a URL, in a folder of the world or another store. `end` resolves when everything is
  * stored.
  */
 export async function startArchive(
   world: World,
-  port: number,
+  where: number | string,
   elsewhere?: BackupStore,
   { testEveryMs }: { testEveryMs?: number } = {},
 ) {
@@ -78,7 +82,7 @@ export async function startArchive(
   const store = elsewhere ?? (await openStore(join(world.folder, 'store'), {}));
   const events: ArchiveEvent[] = [];
   const kept = keepArchive({
-    target: targetAt(port),
+    target: targetAt(where),
     store,
     encrypt: null,
     everyMs: 100,

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { nameOfArchive } from '../../diagnose/sources/probes/server/own-traces.ts';
-import { type Connection, hasKeyspaceSection, parseInfo, parseKeyspace, RedisError } from '../../redis/index.ts';
+import { hasKeyspaceSection, parseInfo, parseKeyspace, RedisError } from '../../redis/index.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { KeyCounts } from './key-counts.ts';
@@ -16,11 +16,7 @@ const countEveryMs = 1000;
 const retryMs = 2000;
 const answerMs = 5000;
 
-/** The position of a primary in its history; null if it keeps none, or the account may not ask. */
-export async function positionOf(connection: Connection, signal: AbortSignal): Promise<Position | null> {
-  return positionIn(parseInfo(await connection.call(['INFO', 'replication'], { timeoutMs: answerMs, signal })));
-}
-
+/** The position of a server in its history; null if it keeps none, or the account may not ask. */
 export function positionIn(info: ReadonlyMap<string, string> | undefined): Position | null {
   const [replicationId, offset] = [info?.get('master_replid'), info?.get('master_repl_offset')];
   return info?.get('repl_backlog_active') === '1' && replicationId !== undefined && offset !== undefined
@@ -36,8 +32,8 @@ export interface OffsetRequest {
   keys: KeyCounts;
   /** Since when the archive is late: the server shows it to others. */
   lateSince: () => number | null;
-  /** Whether the server waits for its replicas in order to shut down. */
-  onStopping: (isStopping: boolean) => void;
+  /** Gets each answer. `isWhole`: it has all sections. */
+  onInfo: (info: ReadonlyMap<string, string>, isWhole: boolean) => void;
   signal: AbortSignal;
 }
 
@@ -52,7 +48,7 @@ export async function askOffset({
   history,
   keys,
   lateSince,
-  onStopping,
+  onInfo,
   signal,
 }: OffsetRequest): Promise<void> {
   while (!signal.aborted) {
@@ -70,19 +66,17 @@ export async function askOffset({
         if (reply instanceof RedisError && reply.code === 'BUSY') break;
         const info = parseInfo(reply);
         const position = positionIn(info);
-        if (info === undefined || position === null) return;
+        if (info === undefined) return;
         // After a failover another history has begun, which is followed by another connection.
-        if (position.replicationId === replicationId) {
+        if (position?.replicationId === replicationId) {
           const { offset } = position;
           history.add(offset, askedAt, Date.now());
           // An empty server lists no database. Without the section, the number is unknown.
           if (isCounted && hasKeyspaceSection(reply))
             keys.add({ offset, at: askedAt, keys: parseKeyspace(info).reduce((sum, each) => sum + each.keys, 0) });
         }
-        if (isCounted) {
-          countedAt = askedAt;
-          onStopping(info.has('shutdown_in_milliseconds'));
-        }
+        if (isCounted) countedAt = askedAt;
+        onInfo(info, isCounted);
         const name = nameOfArchive(lateSince());
         // An account that may not set it is refused, which does no harm.
         if (name !== shownName)

@@ -48,6 +48,19 @@ export const archiveErrors = defineErrors({
           (unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`),
     hint: 'Run `rediscue archive` again soon: while the server still has these writes, nothing is lost.',
   },
+  noReplica: {
+    code: 'archive/no-replica',
+    exit: 3,
+    when:
+      'The primary has `min-replicas-to-write`, and would count the archive as a replica. The archive waits for a ' +
+      'replica that it can read from instead.',
+    say: ({ server, replicas }: { server: string; replicas: number }) =>
+      `${server} has min-replicas-to-write, so the archive has to read from a replica. ` +
+      (replicas === 0
+        ? 'None is connected that this machine can reach'
+        : "None of them is read-only, up to date and open to the archive's user"),
+    hint: 'Start or fix a replica. Find the cause: rediscue diagnose',
+  },
   notCovered: {
     code: 'archive/not-covered',
     exit: 2,

@@ -1,26 +1,25 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isRediscueError } from '../../common/errors/errors.ts';
+import { signalWithin } from '../../common/time/deadline.ts';
 import { replicationErrors } from '../../redis/replication/errors.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
 import { backupErrors } from '../backup/errors.ts';
 import { originOf } from '../backup/identity.ts';
-import { attach } from '../backup/sources/attach.ts';
-import { findSources, type SourceGroup } from '../backup/sources/find.ts';
-import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
-import { withoutReplicas } from '../backup/sources/source-group.ts';
+import type { SourceGroup } from '../backup/sources/find.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
-import { askOffset, positionOf } from './ask-offset.ts';
+import { askOffset } from './ask-offset.ts';
 import type { ClockWatch, SetBack } from './clock.ts';
 import { CommandNames } from './command-names.ts';
 import { archiveErrors } from './errors.ts';
 import { KeyCounts } from './key-counts.ts';
 import { OffsetHistory } from './offset-history.ts';
+import { countsFollowers, openStream, type Place } from './open-stream.ts';
 import { catchUp, type StopAccount, type UncheckedReason } from './planned-stop.ts';
+import { PrimaryWatch } from './primary-watch.ts';
 import { type RenamedCommands, storeRenamed } from './renamed-commands.ts';
 import { lastEndFirst, latestTimeIn } from './repeated-times.ts';
-import { primaryOf, sameShard } from './same-shard.ts';
 import { lastSegment } from './segment.ts';
 import { SegmentWriter } from './segment-writer.ts';
 import { beginTimeline, isTimelineInStore, listTimelines, type Timeline } from './timeline.ts';
@@ -57,7 +56,10 @@ export interface FollowerOptions {
   givenUp: AbortSignal;
 }
 
-const retry = { firstMs: 100, maxMs: 5000, stoppingMs: 500 };
+const retry = { firstMs: 100, maxMs: 5000, stoppingMs: 500, replicaMs: 1000 };
+const findMs = 1000;
+/** After a failover that is followed so soon, the new primary's first writes are dated at the failover. */
+const switchMs = 3000;
 const maxConcurrent = 8;
 /** A store that is slow for a moment is no fault yet. */
 const lateMs = 10_000;
@@ -83,13 +85,20 @@ export class Follower {
   readonly #stop: AbortSignal;
   /** At a planned stop, reading goes on for a while. */
   readonly #reading = new AbortController();
-  #group: SourceGroup;
+  readonly #watch: PrimaryWatch;
+  /** Ends the present connection, or the wait for one, because another server has to give the stream. */
+  #leaving = new AbortController();
+  /** While no replica can give the stream, this primary is told that the archive is late. */
+  #waiting: { primary: Endpoint; asking: AbortController } | null = null;
+  /** Since when it has waited for more bytes; null while it waits for the store. */
+  #readySince: number | null = null;
   #timeline: Timeline | null = null;
   #writer: SegmentWriter | null = null;
   #received: Position | null = null;
   #stored = 0;
   /** The connection that is followed now, or was last. */
   #replica: Replica | null = null;
+  /** The primary whose writes that connection brings. */
   #endpoint: Endpoint | null = null;
   readonly #names: CommandNames;
   /** The offsets that the server has reported since following began. */
@@ -113,7 +122,7 @@ export class Follower {
   constructor(options: FollowerOptions) {
     this.#options = { ...options, signal: this.#reading.signal };
     this.#stop = options.signal;
-    this.#group = options.group;
+    this.#watch = new PrimaryWatch(options.target, options.group, () => this.#leave());
     this.#names = new CommandNames({
       ...this.#options,
       endpoint: () => this.#endpoint,
@@ -128,9 +137,12 @@ export class Follower {
 
   /** Finds its own among the shards that there are now, and leaves a server that is no longer its primary. */
   findShard(groups: readonly SourceGroup[]): SourceGroup {
-    this.#group = sameShard(this.#group, groups) ?? this.#group;
-    if (primaryOf(this.#group) !== this.#endpoint?.subject) this.#replica?.[Symbol.dispose]();
-    return this.#group;
+    return this.#watch.noteGroups(groups);
+  }
+
+  #leave(): void {
+    this.#isCut = true;
+    this.#leaving.abort();
   }
 
   get #heardAt(): number {
@@ -179,7 +191,9 @@ export class Follower {
       else this.#stop.addEventListener('abort', resolve, { once: true });
     });
     const catchingUp = stopped.then(() => this.#catchUp()).finally(() => this.#reading.abort());
+    const watching = this.#watch.run(this.#reading.signal);
     await this.#keepFollowing();
+    await watching;
     const account = await catchingUp;
     if (account === null) return;
     const { server } = account;
@@ -195,19 +209,22 @@ export class Follower {
   /** Null if the stop isn't planned, or the archive has not begun. */
   async #catchUp(): Promise<StopAccount | null> {
     const { target, isPlannedStop, isResumed, signal } = this.#options;
-    const endpoint = this.#endpoint ?? (isResumed ? this.#group.candidates.at(-1)?.endpoint : undefined);
-    if (!isPlannedStop() || endpoint === undefined) return null;
+    if (!isPlannedStop() || (this.#endpoint === null && this.#waiting === null && !isResumed)) return null;
+    const isConnected = () => this.#endpoint !== null && !this.#isCut;
+    const findPrimary = async () => {
+      await this.#watch.check({ isUrgent: true, signal });
+      if (!isConnected()) await this.#watch.findGroup(signalWithin(findMs, signal)).catch(() => undefined);
+      return this.#watch.primary;
+    };
     const state = () => ({
-      group: this.#group,
-      endpoint,
-      isConnected: this.#endpoint !== null && !this.#isCut,
+      isConnected: isConnected(),
       isShutDown: this.#isShutDown,
       received: this.#received,
       reportedAt: this.#history.latest?.lastAt ?? 0,
       reported: this.#history.latest && { replicationId: this.#historyId, offset: this.#history.latest.offset },
       gaps: this.#gaps,
     });
-    return catchUp(state, target, signal);
+    return catchUp(state, findPrimary, target, signal);
   }
 
   async #keepFollowing(): Promise<void> {
@@ -216,28 +233,53 @@ export class Follower {
     let waitMs = retry.firstMs;
     while (!signal.aborted) {
       const before = this.#received?.offset;
+      this.#leaving = new AbortController();
+      const left = this.#leaving.signal;
       try {
-        await this.#follow();
+        await this.#follow(AbortSignal.any([signal, left]));
       } catch (error) {
         if (signal.aborted) break;
         if (this.#isLost) {
           await this.#leaveTimeline();
           continue;
         }
-        const isEmpty = isRediscueError(error) && error.code === backupErrors.table.serverEmpty.code;
+        if (left.aborted) continue;
+        const code = isRediscueError(error) ? error.code : '';
+        const isEmpty = code === backupErrors.table.serverEmpty.code;
+        const lacksReplica = code === archiveErrors.table.noReplica.code;
+        if (lacksReplica) this.#showWaiting(this.#watch.primary);
         // Once it was followed, the server comes back. A new one gets keys.
-        if (this.#endpoint === null && !this.#options.isResumed && !isEmpty) throw error;
+        if (this.#endpoint === null && this.#waiting === null && !this.#options.isResumed && !isEmpty) throw error;
         this.#isCut = true;
         this.#writer?.rest();
         if (isEmpty) onTrouble('backup', error);
-        else onTrouble(isRediscueError(error) && error.code.startsWith('store/') ? 'store' : 'server', error);
-        waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, retry.maxMs) : retry.firstMs;
+        else onTrouble(code.startsWith('store/') ? 'store' : 'server', error);
+        const maxMs = lacksReplica ? retry.replicaMs : retry.maxMs;
+        waitMs = this.#received?.offset === before ? Math.min(2 * waitMs, maxMs) : retry.firstMs;
         // A stop has only seconds to get the last writes, so it ends the pause.
         const [pauseMs, ending] = this.#stop.aborted ? [retry.stoppingMs, signal] : [waitMs, this.#stop];
-        await sleep(pauseMs, undefined, { signal: ending }).catch(() => undefined);
+        await sleep(pauseMs, undefined, { signal: AbortSignal.any([ending, left]) }).catch(() => undefined);
       }
     }
     await this.#writer?.end();
+  }
+
+  #showWaiting(primary: Endpoint): void {
+    if (this.#waiting?.primary.subject === primary.subject) return;
+    this.#waiting?.asking.abort();
+    const asking = new AbortController();
+    this.#waiting = { primary, asking };
+    void askOffset({
+      endpoint: primary,
+      target: this.#options.target,
+      // Its offsets would count as news from the server.
+      replicationId: '',
+      history: new OffsetHistory(),
+      keys: new KeyCounts(),
+      lateSince: () => this.lateSince,
+      onInfo: (info) => this.#watch.noteInfo(info),
+      signal: AbortSignal.any([this.#options.signal, asking.signal]),
+    });
   }
 
   async #leaveTimeline(): Promise<void> {
@@ -277,43 +319,66 @@ export class Follower {
     this.#stored = this.#received.offset;
   }
 
-  async #follow(): Promise<void> {
-    const { target, onWorks, signal } = this.#options;
-    const group = this.findShard(await findSources(target, signal));
-    const { replica, endpoint, isContinued } = await this.#attach(group);
+  async #follow(signal: AbortSignal): Promise<void> {
+    const { target, store, onWorks } = this.#options;
+    const group = await this.#watch.findGroup(signal);
+    const { primary } = this.#watch;
+    const end = this.#received && { timeline: this.#timeline, position: this.#received };
+    const { replica, source, continues, sourceOffset } = await openStream(group, end, { target, store, signal });
     using _ = replica;
+    const isRelayed = source.subject !== primary.subject;
+    if (isRelayed) replica.setRelayed();
     // This snapshot is not needed: the backup of the timeline is made in a way that costs the server less.
     for await (const _chunk of replica.snapshot());
-    let writer = await this.#writerFor(replica.start, isContinued, endpoint.subject);
+    const since = continues && this.#failoverTime(replica.start);
+    let writer = await this.#writerFor(replica.start, continues, primary.subject, since);
+    signal.throwIfAborted();
     replica.acknowledge(this.#stored);
     this.#replica = replica;
-    this.#endpoint = endpoint;
+    this.#endpoint = primary;
     this.#isCut = false;
     this.#isShutDown = false;
     this.#readAt = Date.now();
+    this.#readySince = Date.now();
+    this.#waiting?.asking.abort();
+    this.#waiting = null;
     onWorks('server');
-    let asking = this.#ask(endpoint, replica.start.replicationId);
+    let asking = this.#ask(primary, replica, isRelayed);
+    // A restore to a time must not lack what the new primary wrote before we came. It may have a little more.
+    if (since !== null && sourceOffset !== null)
+      for (const offset of [replica.start.offset, sourceOffset]) this.#history.add(offset, since, since);
     try {
       for await (const chunk of replica.stream()) {
+        this.#readySince = null;
         // One timeline for each jump, so that all shards count them alike.
         while (this.#nextJump() !== null) {
           asking.abort();
-          const before = { ...replica.start, offset: chunk.offset - chunk.bytes.length };
-          writer = await this.#writerFor(before, true, endpoint.subject);
-          asking = this.#ask(endpoint, replica.start.replicationId);
+          const position = { ...replica.start, offset: chunk.offset - chunk.bytes.length };
+          writer = await this.#writerFor(position, { timeline: this.#timeline, position }, primary.subject, null);
+          asking = this.#ask(primary, replica, isRelayed);
         }
         this.#received = { ...replica.start, offset: chunk.offset };
         this.#readAt = Date.now();
         this.#names.read(chunk.bytes);
         await writer.add(chunk);
+        this.#readySince = Date.now();
       }
     } catch (error) {
       const isClosed = isRediscueError(error) && error.code === replicationErrors.table.cut.code;
-      this.#isShutDown ||= isClosed && replica.isServerStopping;
+      this.#isShutDown ||= isClosed && !isRelayed && replica.isServerStopping;
       throw error;
     } finally {
       asking.abort();
     }
+  }
+
+  /** When the former primary was last seen to be the primary, if this stream follows a failover of just now. */
+  #failoverTime({ replicationId }: Position): number | null {
+    const [former, timeline] = [this.#endpoint, this.#timeline];
+    if (former === null || timeline === null || former.subject === this.#watch.primary.subject) return null;
+    const at = Math.max(this.#watch.ledUntil(former), Date.parse(timeline.startedAt));
+    const ageMs = Date.now() - at;
+    return replicationId !== timeline.replicationId && ageMs >= 0 && ageMs < switchMs ? at : null;
   }
 
   /** The first jump of the clock that no timeline has recorded. */
@@ -321,8 +386,9 @@ export class Follower {
     return this.#jumpBefore ?? this.#options.clock.after(this.#jumps);
   }
 
-  /** Begins a history of the server's own offsets, which goes on until it is aborted. */
-  #ask(endpoint: Endpoint, replicationId: string): AbortController {
+  /** Begins a history of the primary's own offsets, which goes on until it is aborted. */
+  #ask(endpoint: Endpoint, replica: Replica, isRelayed: boolean): AbortController {
+    const { replicationId } = replica.start;
     const { target, signal } = this.#options;
     const asking = new AbortController();
     this.#history = new OffsetHistory();
@@ -334,65 +400,49 @@ export class Follower {
       history: this.#history,
       keys: this.#keys,
       lateSince: () => this.lateSince,
-      onStopping: (isStopping) => {
-        if (!this.#isCut) this.#isShutDown = isStopping;
-        this.#replica?.setServerStopping(isStopping);
+      onInfo: (info, isWhole) => {
+        if (asking.signal.aborted || this.#isCut) return;
+        this.#watch.noteInfo(info);
+        if (isWhole) this.#isShutDown = info.has('shutdown_in_milliseconds');
+        if (isWhole && !isRelayed) replica.setServerStopping(this.#isShutDown);
+        if (isRelayed ? this.#isStalled : countsFollowers(info)) this.#leave();
       },
       signal: AbortSignal.any([signal, asking.signal]),
     });
     return asking;
   }
 
-  /**
-   * Continues behind the last byte that was received, or else begins now. A server that has not kept enough, or never
-   * had a replica, sends a snapshot first. It keeps its writes from then on, so the second attempt mostly needs no
-   * snapshot.
-   */
-  async #attach(group: SourceGroup) {
-    const { target, signal } = this.#options;
-    // A replica that hangs would hide that writes are missing, and none can vouch for them when a client asks by WAIT.
-    const source = withoutReplicas(group);
-    let from = this.#received;
-    const first = await attach(source, target, signal, async (connection) => {
-      const position = await positionOf(connection, signal);
-      // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
-      if (position === null && group.slots === null) await assertNoneLost(target, [source], signal);
-      from ??= position;
-      return { from, isContinued: position !== null };
-    });
-    if (!first.replica.hasSnapshot) return { ...first, isContinued: this.#received !== null };
-    first.replica[Symbol.dispose]();
-    const second = await attach(source, target, signal, () => ({ from: first.replica.start, isContinued: true }));
-    return { ...second, isContinued: false };
+  /** The primary has had more for a while, and nothing comes although we are reading. */
+  get #isStalled(): boolean {
+    const since = this.#history.moreSince(this.#received?.offset ?? 0);
+    return since !== null && this.#readySince !== null && Date.now() - Math.max(since, this.#readySince) > silentMs;
   }
 
   /**
    * The writer continues if the stream does. Otherwise, or if the replication id has changed or the clock was set
    * back, a new timeline begins behind what is stored.
    */
-  async #writerFor(start: Position, isContinued: boolean, server: string): Promise<SegmentWriter> {
+  async #writerFor(start: Position, from: Place | null, server: string, since: number | null): Promise<SegmentWriter> {
     const { store, encrypt, target, slot, everyMs, onTimeline, onTrouble, onWorks, signal, givenUp } = this.#options;
     const jump = this.#nextJump();
-    const isSame = isContinued && this.#received?.replicationId === start.replicationId;
+    const isSame = from !== null && this.#received?.replicationId === start.replicationId;
     // Only between two timelines does a restore know that the times of writes are missing.
     const wasAway = this.#isCut && Date.now() - this.#heardAt > silentMs;
     if (this.#writer !== null && isSame && !wasAway && jump === null) return this.#writer;
     await this.#writer?.end();
     // If the store fails below, the next attempt must not write into the old timeline.
     this.#writer = null;
-    const continues = isContinued ? (this.#timeline?.id ?? null) : null;
+    const continues = from?.timeline?.id ?? null;
     const isKnownShard = slot !== null && this.#endpoint !== null;
     const about = { target: originOf(target), slot, continues, ...(isKnownShard && { isKnownShard }) };
-    const timeline = await beginTimeline(store, start, about, { previous: this.#timeline, jump }, signal);
+    const timeline = await beginTimeline(store, start, about, { previous: this.#timeline, jump, since }, signal);
     if (jump !== this.#jumpBefore) this.#jumps += 1;
     this.#jumpBefore = null;
     this.#timeline = timeline;
+    if (from === null) this.#gaps += 1;
+    if (from === null || start.offset !== this.#received?.offset) this.#names.restart();
     this.#received = start;
     this.#stored = start.offset;
-    if (!isContinued) {
-      this.#gaps += 1;
-      this.#names.restart();
-    }
     if (this.#names.renamed.size > 0) await this.#storeRenamed(this.#names.renamed);
     const onStored = (offset: number) => {
       this.#stored = offset;
@@ -410,6 +460,7 @@ export class Follower {
       offset: start.offset,
       everyMs,
       history: () => this.#history,
+      ledUntil: () => (this.#endpoint === null ? 0 : this.#watch.ledUntil(this.#endpoint)),
       keys: this.#keys,
       onStored,
       onTrouble: (error) => onTrouble('store', error),

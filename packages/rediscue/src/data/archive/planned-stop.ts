@@ -6,11 +6,8 @@ import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { parseInfo, RedisError } from '../../redis/index.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
-import { findSources, type SourceGroup } from '../backup/sources/find.ts';
 import { positionIn } from './ask-offset.ts';
-import { sameShard } from './same-shard.ts';
 
-const findMs = 1000;
 const askMs = 2000;
 /** From the stop until the last write has to be read. */
 const readMs = 5000;
@@ -19,9 +16,7 @@ const graceMs = 1000;
 
 /** How far a follower is. It keeps reading, and connects again, while it stops. */
 export interface StreamState {
-  group: SourceGroup;
-  /** The server that it follows, or followed last. */
-  endpoint: Endpoint;
+  /** To the stream of the present primary, also through a replica. */
   isConnected: boolean;
   /**
    * The server has announced a shutdown. How the connection ended proves nothing: a proxy can close it with FIN, and a
@@ -51,13 +46,22 @@ export type StopAccount = { server: string } & (
 
 type Answer = Position | UncheckedReason;
 
-/** Reads up to the server's present offset, and returns what has to be stored for a complete archive. */
-export async function catchUp(state: () => StreamState, target: Target, signal: AbortSignal): Promise<StopAccount> {
-  const [first, began, stoppedAt] = [state(), performance.now(), Date.now()];
+/**
+ * Reads up to the primary's present offset, and returns what has to be stored for a complete archive. `findPrimary`
+ * asks the group again: a primary that was just replaced would answer as if nothing was missing.
+ */
+export async function catchUp(
+  state: () => StreamState,
+  findPrimary: () => Promise<Endpoint>,
+  target: Target,
+  signal: AbortSignal,
+): Promise<StopAccount> {
+  const [{ gaps }, stoppedAt] = [state(), Date.now()];
+  const endpoint = await findPrimary();
+  const [first, began] = [state(), performance.now()];
   const wait = (check: () => boolean, ms: number) => until(check, began + ms - performance.now(), {});
-  const endpoint = first.isConnected ? first.endpoint : await presentPrimary(first, target, signal);
   const server = endpoint.subject;
-  const hasGap = () => state().gaps > first.gaps;
+  const hasGap = () => state().gaps > gaps;
   let answer = await ask(endpoint, target, signal);
   if (answer === 'no-offset' && !first.isConnected) await wait(() => state().isConnected, readMs);
   if (typeof answer === 'string') {
@@ -78,12 +82,6 @@ export async function catchUp(state: () => StreamState, target: Target, signal: 
   if (isLost || hasGap()) return { server, is: 'disconnected' };
   const offset = isInHistory() ? (wanted?.offset ?? 0) : 0;
   return { server, is: 'read', offset, unchecked: typeof answer === 'string' ? answer : null };
-}
-
-/** Another server may have become the primary since the connection was lost. */
-async function presentPrimary({ group, endpoint }: StreamState, target: Target, signal: AbortSignal) {
-  const groups = await findSources(target, signalWithin(findMs, signal)).catch(() => []);
-  return sameShard(group, groups)?.candidates.at(-1)?.endpoint ?? endpoint;
 }
 
 /** `no-offset`: the server runs, but refuses the question, or keeps no history. */

@@ -1,6 +1,6 @@
 import type { SourceGroup } from '../backup/sources/find.ts';
 
-export const primaryOf = ({ candidates }: SourceGroup): string | undefined => candidates.at(-1)?.endpoint.subject;
+const primaryOf = ({ candidates }: SourceGroup): string | undefined => candidates.at(-1)?.endpoint.subject;
 
 /** What has become of a shard. Slots move, so it is known by its primary, and after a failover by most of its slots. */
 export const sameShard = (before: SourceGroup, groups: readonly SourceGroup[]): SourceGroup | undefined =>

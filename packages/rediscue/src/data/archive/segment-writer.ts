@@ -25,6 +25,8 @@ export interface WriterOptions {
   everyMs: number;
   /** The offsets that the server has reported. */
   history: () => OffsetHistory;
+  /** Up to which time that server is known to have been the primary. Its word on later times proves nothing. */
+  ledUntil: () => number;
   keys: KeyCounts;
   /** Called when a segment is in the store: everything up to that offset is. */
   onStored: (offset: number) => void;
@@ -144,7 +146,7 @@ export class SegmentWriter {
       from: this.#from,
       marks: this.#marks,
       keys: this.#options.keys.take(this.#to),
-      confirmedAt: lastAt,
+      confirmedAt: Math.min(lastAt, this.#options.ledUntil()),
       bytes: Buffer.concat(this.#pieces),
     };
     this.#pieces = [];

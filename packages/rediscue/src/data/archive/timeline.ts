@@ -39,15 +39,15 @@ const maxBytes = 64 * 1024;
 /** `ID-DIGEST.json`. */
 const form = /^([0-9TZ]+_[0-9a-f]+)-([0-9a-f]{16})\.json$/;
 
-/** `previous`: the last timeline of the same shard. */
+/** `previous`: the last timeline of the same shard. `since`: when it begins, if that is before now. */
 export async function beginTimeline(
   store: BackupStore,
   { replicationId, offset }: Position,
   about: Pick<Timeline, 'target' | 'slot' | 'continues' | 'isKnownShard'>,
-  { previous, jump }: { previous: Timeline | null; jump: SetBack | null },
+  { previous, jump, since }: { previous: Timeline | null; jump: SetBack | null; since?: number | null },
   signal: AbortSignal,
 ): Promise<Timeline> {
-  const startedAt = new Date(jump?.to ?? Date.now()).toISOString();
+  const startedAt = new Date(jump?.to ?? since ?? Date.now()).toISOString();
   // Ids keep their order, whatever the clock does.
   const sortedAt = new Date(Math.max(Date.parse(startedAt), previous === null ? 0 : timeOf(previous.id) + 1));
   const id = `${sortedAt.toISOString().replace(/[-:.]/g, '')}_${randomBytes(3).toString('hex')}`;

@@ -4,9 +4,9 @@ import { isOwnMachine } from '../../common/network/own-machine.ts';
 import { type Answer, no, unknown, yes } from '../../common/values/answer.ts';
 import { isOffLimits } from '../../diagnose/sources/probes/app/logged-addresses.ts';
 import { type OpenedServer, openServer } from '../../diagnose/sources/probes/open-server.ts';
-import { provenSentinels } from '../../diagnose/sources/probes/proven-sentinels.ts';
+import { type Proof, provenSentinels } from '../../diagnose/sources/probes/proven-sentinels.ts';
 import { resolveHost } from '../../diagnose/sources/probes/wire/resolve.ts';
-import { namedFields, parseSentinelAddress, text } from '../../redis/index.ts';
+import { namedFields, parseSentinelAddress, type Reply, text } from '../../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../../redis/target/index.ts';
 import { onlyIfUnusable } from './unusable.ts';
 
@@ -25,32 +25,54 @@ export async function askSentinels(
   target: Target,
   signal: AbortSignal,
 ): Promise<LeadAnswer> {
-  const hear = async () => {
-    const { connection } = await openServer(primary, target, signal, answerMs);
-    return provenSentinels(connection, signal).finally(() => connection.close());
-  };
-  let proof = await hear().catch(onlyIfUnusable(signal));
-  if (proof === null || 'why' in proof) {
-    await sleep(returnMs, undefined, { signal });
-    proof = await hear().catch(onlyIfUnusable(signal));
-  }
+  const proof = await hearSentinels(primary, target, signal);
   if (proof === null) return unknown("the server doesn't name its Sentinels");
   if ('why' in proof) return unknown(`its Sentinels weren't asked: ${proof.why}`);
   for (const address of proof.sentinels.flatMap((each) => parseAddress(each) ?? [])) {
     const sentinel = await openSentinel(address, primary, target, signal);
-    const questions = ['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((word) => ['SENTINEL', word, proof.primaryName]);
     const replies = await sentinel?.connection
-      .pipeline(questions, { timeoutMs: answerMs, signal })
+      .pipeline(sentinelQuestions(proof.primaryName), { timeoutMs: answerMs, signal })
       .catch(onlyIfUnusable(signal))
       .finally(() => sentinel.connection.close());
-    const [fields, named] = [namedFields(replies?.[0] ?? null), parseSentinelAddress(replies?.[1] ?? null)];
-    if (!fields || !named) continue;
-    // During a failover, only the second answer has the new primary.
-    const known = addressText({ host: text(fields.get('ip')) ?? '', port: Number(text(fields.get('port'))) });
-    const isSame = text(fields.get('runid')) === runId && known === addressText(named);
-    return isSame ? yes : replacedBy(addressText(named));
+    const view = parseSentinelView(replies ?? null);
+    if (view?.runId !== undefined) return view.runId === runId ? yes : replacedBy(addressText(view.named));
   }
   return unknown(`this machine can't connect or log in to the Sentinels ${proof.sentinels.join(', ')}`);
+}
+
+/** The Sentinels of a server, as far as it proves them. Null if it names none. */
+export async function hearSentinels(primary: Endpoint, target: Target, signal: AbortSignal): Promise<Proof | null> {
+  const hear = async () => {
+    const { connection } = await openServer(primary, target, signal, answerMs);
+    return provenSentinels(connection, signal).finally(() => connection.close());
+  };
+  const proof = await hear().catch(onlyIfUnusable(signal));
+  if (proof !== null && 'sentinels' in proof) return proof;
+  await sleep(returnMs, undefined, { signal });
+  return hear().catch(onlyIfUnusable(signal));
+}
+
+export const sentinelQuestions = (primaryName: string): string[][] =>
+  ['MASTER', 'GET-MASTER-ADDR-BY-NAME'].map((word) => ['SENTINEL', word, primaryName]);
+
+/** What a Sentinel says about its primary. */
+interface SentinelView {
+  named: Address;
+  /** Of the named server. Empty while the Sentinel doesn't know it; undefined if it refuses the question. */
+  runId: string | undefined;
+  /** Grows with each failover. */
+  epoch: number;
+}
+
+/** Reads the replies to `sentinelQuestions`. Null if they name no primary. */
+export function parseSentinelView(replies: readonly Reply[] | null): SentinelView | null {
+  const [fields, named] = [namedFields(replies?.[0] ?? null), parseSentinelAddress(replies?.[1] ?? null)];
+  if (!named) return null;
+  if (!fields) return { named, runId: undefined, epoch: 0 };
+  // During a failover, only the second answer has the new primary.
+  const known = addressText({ host: text(fields.get('ip')) ?? '', port: Number(text(fields.get('port'))) });
+  const runId = known === addressText(named) ? (text(fields.get('runid')) ?? '') : '';
+  return { named, runId, epoch: Number(text(fields.get('config-epoch')) ?? 0) };
 }
 
 /**
@@ -62,6 +84,7 @@ export async function openSentinel(
   by: Endpoint,
   target: Target,
   signal: AbortSignal,
+  withinMs = answerMs,
 ): Promise<OpenedServer | null> {
   // Their loopback address is not ours.
   if (isOwnMachine(host) && !isOwnMachine(by.host)) return null;
@@ -70,7 +93,7 @@ export async function openSentinel(
     const { addresses } = await resolveHost(host, (ms) => ms, signal);
     if (addresses.some(({ address }) => isOffLimits(address))) return null;
   }
-  const opened = await openServer(endpoint, target, signal, answerMs).catch(onlyIfUnusable(signal));
+  const opened = await openServer(endpoint, target, signal, withinMs).catch(onlyIfUnusable(signal));
   if (opened?.speaks === 'sentinel') return opened;
   opened?.connection.close();
   return null;

@@ -26,7 +26,7 @@ export interface Lead {
 
 const replicasMs = 10_000;
 /** A Sentinel makes a former primary a replica after about ten seconds. */
-const demotionMs = 25_000;
+export const demotionMs = 25_000;
 const everyMs = 50;
 
 /** Notes which servers are the primaries of a target. Throws `server/unusable` and `backup/no-primary`. */
@@ -123,7 +123,7 @@ async function confirmLead(lead: Lead, all: readonly Lead[], target: Target, sig
   return late === undefined ? yes : unknown(`the replica ${late.subject} is still behind`);
 }
 
-function followedBy(info: Info, by: Endpoint): Endpoint | null {
+export function followedBy(info: Info, by: Endpoint): Endpoint | null {
   const [host, port] = [info.get('master_host'), infoNumber(info, 'master_port')];
   return info.get('role') === 'slave' && host && port ? announcedAt(host, port, by) : null;
 }
@@ -132,13 +132,14 @@ function followedBy(info: Info, by: Endpoint): Endpoint | null {
 async function findPromoted(lead: Lead, target: Target, signal: AbortSignal): Promise<Endpoint | null> {
   const replicas = lead.replicas.filter((each) => isReachable(each, lead.primary));
   const infos = await Promise.all(replicas.map((replica) => readInfo(replica, target, signal)));
-  const isPromoted = (info: Info | undefined) =>
-    info?.get('role') === 'master' && info.get('master_replid2') === lead.replicationId;
-  return replicas.find((_, index) => isPromoted(infos[index])) ?? null;
+  return replicas.find((_, index) => isPromotedFrom(infos[index], lead.replicationId)) ?? null;
 }
 
+export const isPromotedFrom = (info: Info | undefined, replicationId: string | null): boolean =>
+  info?.get('role') === 'master' && info.get('master_replid2') === replicationId;
+
 /** Their loopback address is not ours. */
-const isReachable = ({ host }: Endpoint, by: Endpoint): boolean => !isOwnMachine(host) || isOwnMachine(by.host);
+export const isReachable = ({ host }: Endpoint, by: Endpoint): boolean => !isOwnMachine(host) || isOwnMachine(by.host);
 
 /** The server that has taken over from a primary since it was noted. Null: none has, or that can't be seen. */
 export async function findSuccessor(lead: Lead, target: Target, signal: AbortSignal): Promise<Endpoint | null> {

@@ -41,6 +41,7 @@ export class Replica implements Disposable {
   #acknowledging: NodeJS.Timeout | null = null;
   /** Null: not known. */
   #isServerStopping: boolean | null = null;
+  #isRelayed = false;
   /** The last thing that the server sent is a request for an acknowledgement. */
   #isAsked = false;
 
@@ -126,6 +127,11 @@ export class Replica implements Disposable {
     if (isStopping) this.acknowledge(this.#acknowledged);
   }
 
+  /** The server is a replica itself. It can't promote us, and its shutdown waits for the last byte too. */
+  setRelayed(): void {
+    this.#isRelayed = true;
+  }
+
   /** Whether the server has announced a shutdown. Without INFO, any request for an acknowledgement may be that. */
   get isServerStopping(): boolean {
     return this.#isServerStopping ?? this.#isAsked;
@@ -136,7 +142,7 @@ export class Replica implements Disposable {
    * because its request follows the write in the stream. Only a shutdown needs the last byte.
    */
   #sendAcknowledgement(): void {
-    const offset = this.isServerStopping ? this.#acknowledged : Math.max(0, this.#acknowledged - 1);
+    const offset = this.isServerStopping || this.#isRelayed ? this.#acknowledged : Math.max(0, this.#acknowledged - 1);
     if (this.#socket.writable) this.#socket.write(encodeCommand(['REPLCONF', 'ACK', String(offset)]));
   }
 

@@ -4,6 +4,7 @@ import { plural } from '../../../common/text/plural.ts';
 import { printable } from '../../../common/text/printable.ts';
 import { minuteMs } from '../../../common/time/duration.ts';
 import { zonedTime } from '../../../common/time/zoned-time.ts';
+import { archiveErrors } from '../../../data/archive/errors.ts';
 import type { ArchiveEvent } from '../../../data/archive/index.ts';
 import { ageText } from '../backup/age-text.ts';
 
@@ -68,7 +69,9 @@ export function sentence(event: Shown): string {
       );
     case 'trouble': {
       const since = event.forMs < minuteMs ? '' : ` (for ${spanText(event.forMs)} now)`;
-      return `${problems[event.with]}${since}: ${described(event.error).message}`;
+      const { code, message } = described(event.error);
+      const problem = code === archiveErrors.table.noReplica.code ? 'Waiting for a replica' : problems[event.with];
+      return `${problem}${since}: ${message}`;
     }
     case 'recovered':
       return `${recoveries[event.with]}, after ${spanText(event.forMs)}.`;

@@ -63,7 +63,7 @@ export function agentSettings(
 }
 
 /** Instructions for the user. `run` is the prefix for `rediscue` to run it as the agent does. */
-export function agentByHand({ agent, cache, replicas }: Deployment, run: string, variables: string): string[] {
+export function agentByHand({ agent, cache }: Deployment, run: string, variables: string): string[] {
   if (agent === null) return [];
   const backups = [
     `When the stack runs, make the first backup: \`${run} rediscue backup create\`.`,
@@ -74,8 +74,5 @@ export function agentByHand({ agent, cache, replicas }: Deployment, run: string,
   return [
     ...(cache ? [] : backups),
     ...(agent.notify === undefined ? ['To hear of an outage or a failed backup, set stack.deploy.agent.notify.'] : []),
-    ...(agent.archive && replicas > 1
-      ? ['The archive counts as a replica: a primary that loses all others keeps taking writes while it is connected.']
-      : []),
   ];
 }

@@ -1,0 +1,157 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import {
+  detectSoon,
+  eventually,
+  linkUp,
+  patientSentinels,
+  type Server,
+  startReplicated,
+  startSentinels,
+  World,
+} from '../../../../../testbed/index.ts';
+import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+
+const timeout = 120_000;
+const config = { 'repl-diskless-sync-delay': '0' };
+const limited = { config: { ...config, 'min-replicas-to-write': '1' } };
+
+type Archive = Awaited<ReturnType<typeof startArchive>>;
+const following = ({ events }: Archive) => events.filter((each) => each.event === 'following');
+const infoOf = async (server: Server) => String(await server.call('INFO', 'replication'));
+const followers = async (server: Server) => Number(/connected_slaves:(\d+)/.exec(await infoOf(server))?.[1]);
+
+async function archivedGroup(world: World, by: string) {
+  const servers = { primary: { config }, replica: { config } };
+  const group = await startSentinels(world, { sentinels: 1, quorum: 1, lines: patientSentinels, ...servers });
+  const [{ primary }, [replica], [sentinel]] = [group, group.replicas as [Server], group.sentinels as [Server]];
+  await primary.call('SET', 'first', '1');
+  for (const server of [primary, replica])
+    await server.call('ACL', 'SETUSER', 'narrow', 'on', '>secret', '+ping', '+info', '+replconf', '+psync');
+  const login = by === 'a narrow user' ? 'narrow:secret@' : '';
+  const archive = await startArchive(
+    world,
+    by === 'URL' ? group.target() : `redis://${login}127.0.0.1:${primary.port}`,
+  );
+  await archive.seen('backup');
+  const isReplaced = async () =>
+    String(await sentinel.call('SENTINEL', 'GET-MASTER-ADDR-BY-NAME', 'mymaster')).includes(`${replica.port}`);
+  const failOver = async () => {
+    await eventually('it begins', () => sentinel.call('SENTINEL', 'FAILOVER', 'mymaster').catch(() => false));
+    await eventually('the replica is promoted', async () => (await infoOf(replica)).includes('role:master'));
+    await primary.call('SET', 'lost', 'with the former primary').catch(() => undefined);
+    await eventually('the Sentinel names it', isReplaced);
+  };
+  return { primary, replica, sentinel, archive, failOver, isReplaced };
+}
+
+const ways = ['URL', 'address', 'a narrow user'];
+
+it.for(ways)("has the new primary's writes when it stops right after a failover, by %s", { timeout }, async (by) => {
+  await using world = new World();
+  const { replica, archive, failOver } = await archivedGroup(world, by);
+  await failOver();
+  await replica.call('SET', 'order', '1');
+  const at = new Date();
+  await sleep(600);
+  await archive.end();
+  expect(following(archive)).toMatchObject([{ isContinued: false }, { isContinued: true }]);
+  const { contents } = await contentsOf(replica);
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual(contents);
+  expect(await restored(world, archive.store, { at })).toEqual(contents);
+});
+
+it("fails at a stop if it can't get the writes of the new primary", { timeout }, async () => {
+  await using world = new World();
+  const { replica, archive, failOver } = await archivedGroup(world, 'URL');
+  await replica.call('ACL', 'SETUSER', 'default', '-psync', '-sync');
+  await failOver();
+  await replica.call('SET', 'order', '1');
+  await expect(archive.end()).rejects.toMatchObject({ code: 'archive/not-stored' });
+});
+
+it.for(ways)('leaves a primary that hangs and is replaced, by %s', { timeout }, async (by) => {
+  await using world = new World();
+  const { primary, replica, sentinel, archive, isReplaced } = await archivedGroup(world, by);
+  primary.child?.kill('SIGSTOP');
+  try {
+    await detectSoon(sentinel);
+    await eventually('the Sentinel names the replica', isReplaced);
+    await replica.call('SET', 'order', '1');
+    await eventually('the archive follows', () => following(archive).length > 1, { withinMs: 20_000 });
+    await archive.end();
+  } finally {
+    primary.child?.kill('SIGCONT');
+  }
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(replica)).contents);
+});
+
+it('stays with its primary when a replica is detached by hand', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: { config } });
+  await primary.call('SET', 'first', '1');
+  await (await primary.client()).call('SUBSCRIBE', 'news');
+  const archive = await startArchive(world, primary.port);
+  await replicas[0]?.call('REPLICAOF', 'NO', 'ONE');
+  await primary.call('SET', 'last', '1');
+  await archive.end();
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(primary)).contents);
+});
+
+it('leaves a primary that gets min-replicas-to-write, and waits for a replica', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: { config }, replica: { config } });
+  const [replica] = replicas as [Server];
+  await primary.call('SET', 'first', '1');
+  const archive = await startArchive(world, primary.port);
+  await archive.seen('backup');
+  await primary.call('CONFIG', 'SET', 'min-replicas-to-write', '1');
+  await eventually('it has moved', async () => (await followers(primary)) === 1 && (await followers(replica)) === 1);
+  await primary.call('SET', 'second', '1');
+  await replica.call('REPLICAOF', '127.0.0.1', '1');
+  await replica.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await eventually('writes are refused', () => primary.call('SET', 'third', '1').then(() => false, Boolean));
+  await eventually('the server shows it as late', async () =>
+    /late-since/.test(`${await primary.call('CLIENT', 'LIST')}`),
+  );
+  expect(archive.events.findLast(({ event }) => event === 'trouble')).toMatchObject({
+    error: { code: 'archive/no-replica' },
+  });
+  expect(await followers(primary)).toBe(0);
+  await replica.call('REPLICAOF', '127.0.0.1', `${primary.port}`);
+  await linkUp(replica);
+  await archive.seen('recovered');
+  await primary.call('SET', 'last', '1');
+  await archive.end();
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(primary)).contents);
+});
+
+it("fails at a stop if its replica hangs, and lacks the primary's writes", { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: limited, replica: limited });
+  await eventually('it takes writes', () => primary.call('SET', 'first', '1').catch(() => false));
+  const archive = await startArchive(world, primary.port);
+  replicas[0]?.child?.kill('SIGSTOP');
+  try {
+    await primary.call('SET', 'last', '1');
+    await expect(archive.end()).rejects.toMatchObject({ code: 'archive/not-stored' });
+  } finally {
+    replicas[0]?.child?.kill('SIGCONT');
+  }
+});
+
+it('moves to another replica when its own is promoted', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { replicas: 2, primary: limited, replica: limited });
+  await eventually('it takes writes', () => primary.call('SET', 'first', '1').catch(() => false));
+  const archive = await startArchive(world, primary.port);
+  await archive.seen('backup');
+  await eventually('the backup has left', async () => (await Promise.all(replicas.map(followers))).includes(0));
+  const own = (await followers(replicas[0] as Server)) > 0 ? (replicas[0] as Server) : (replicas[1] as Server);
+  await primary.call('FAILOVER', 'TO', '127.0.0.1', `${own.port}`);
+  await archive.seen('following', 2);
+  await eventually('it takes writes', () => own.call('SET', 'last', '1').catch(() => false));
+  expect(await followers(own)).toBe(1);
+  await archive.end();
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(own)).contents);
+});

@@ -1,0 +1,92 @@
+import { infoNumber } from '../../facts/servers/info.ts';
+import { parseInfo } from '../../redis/index.ts';
+import type { Position, Replica } from '../../redis/replication/index.ts';
+import type { Endpoint, Target } from '../../redis/target/index.ts';
+import { attach, readInfo } from '../backup/sources/attach.ts';
+import type { Candidate, SourceGroup } from '../backup/sources/find.ts';
+import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { withoutReplicas } from '../backup/sources/source-group.ts';
+import type { BackupStore } from '../backup/stores/index.ts';
+import { positionIn } from './ask-offset.ts';
+import { archiveErrors } from './errors.ts';
+import { lineageOf, spanOf } from './lineage.ts';
+import { listTimelines, type Timeline } from './timeline.ts';
+
+type Info = ReadonlyMap<string, string>;
+
+const answerMs = 5000;
+
+/** A place in the archive from which a stream can continue. */
+export interface Place {
+  timeline: Timeline | null;
+  position: Position;
+}
+
+export interface OpenedStream {
+  replica: Replica;
+  /** The server that sends it. */
+  source: Endpoint;
+  /** Null: it begins after a gap. */
+  continues: Place | null;
+  /** The source's offset when it was opened; null if it doesn't say. */
+  sourceOffset: number | null;
+}
+
+/** With `min-replicas-to-write`, a primary would take writes for the archive's sake after its last replica is gone. */
+export const countsFollowers = (info: Info | undefined): boolean =>
+  info?.get('role') === 'master' && info.has('min_slaves_good_slaves');
+
+/**
+ * Continues behind `end`, or else begins now. A server that has not kept enough, or never had a replica, sends a
+ * snapshot first. It keeps its writes from then on, so the second attempt mostly needs no snapshot. Throws
+ * `archive/no-replica`, and what `attach` throws.
+ */
+export async function openStream(
+  group: SourceGroup,
+  end: Place | null,
+  { target, store, signal }: { target: Target; store: BackupStore; signal: AbortSignal },
+): Promise<OpenedStream> {
+  const primary = (group.candidates.at(-1) as Candidate).endpoint;
+  const needsReplica = group.candidates.length > 1 && countsFollowers(await readInfo(primary, target, signal));
+  // The primary has the last writes first, and only there can a client WAIT for the archive.
+  const sources = needsReplica ? group : withoutReplicas(group);
+  let continues = end;
+  let sourceOffset: number | null = null;
+  const open = (greet: (info: Info | undefined) => Promise<{ from: Position | null; isContinued: boolean }>) =>
+    attach(sources, target, signal, async (connection) => {
+      const info = parseInfo(await connection.call(['INFO', 'replication'], { timeoutMs: answerMs, signal }));
+      if (countsFollowers(info))
+        throw archiveErrors.noReplica({ server: primary.subject, replicas: group.candidates.length - 1 });
+      sourceOffset = positionIn(info)?.offset ?? null;
+      return greet(info);
+    });
+  const first = await open(async (info) => {
+    const position = positionIn(info);
+    // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
+    if (position === null && group.slots === null) await assertNoneLost(target, [withoutReplicas(group)], signal);
+    continues = end && ((await findFork(end, info, store, signal)) ?? end);
+    return { from: continues?.position ?? position, isContinued: position !== null };
+  });
+  if (!first.replica.hasSnapshot) return { replica: first.replica, source: first.endpoint, continues, sourceOffset };
+  first.replica[Symbol.dispose]();
+  const second = await open(async () => ({ from: first.replica.start, isContinued: true }));
+  return { replica: second.replica, source: second.endpoint, continues: null, sourceOffset };
+}
+
+/**
+ * Where a promoted server left the history of the archive, if that is before its end. What the former primary wrote
+ * after that is no part of the data any more.
+ */
+async function findFork(
+  { timeline, position }: Place,
+  info: Info | undefined,
+  store: BackupStore,
+  signal: AbortSignal,
+): Promise<Place | null> {
+  const next = infoNumber(info, 'second_repl_offset');
+  const isLeft = info?.get('master_replid2') === position.replicationId;
+  if (timeline === null || !isLeft || next === undefined || next > position.offset) return null;
+  const fork = { ...position, offset: next - 1 };
+  const span = spanOf(fork, lineageOf((await listTimelines(store, signal)).timelines, timeline));
+  return span === undefined ? null : { timeline: span.timeline, position: fork };
+}
