@@ -68,6 +68,17 @@ test('or if they are on a primary that has no slot yet', async () => {
   expect((await run('backup', 'create')).stdout).toMatch(/Not saved: any keys .* new node/);
 });
 
+test('the commands of these refusals have the options for TLS', () => {
+  const tls = ['--tls', '--cacert', 'our ca.pem'];
+  const others = [{ host: '10.0.0.1', port: 6379, tls }];
+  expect(backupErrors.noPrimary({ target: 'cluster://10.0.0.1', why: 'it is down', others }).hint).toContain(
+    "-p 6379 --tls --cacert 'our ca.pem' --rdb",
+  );
+  expect(backupErrors.slotOpen({ server: '10.0.0.1:6379', slot: 1, tls }).hint).toContain(
+    "redis-cli --tls --cacert 'our ca.pem' --cluster fix 10.0.0.1:6379",
+  );
+});
+
 test('with a shard lost, each other node is copied to a file of its own', () => {
   const others = ['10.0.0.1', '10.0.0.2'].map((host) => ({ host, port: 6379 }));
   const { hint } = backupErrors.noPrimary({ target: 'cluster://10.0.0.1', why: 'it is down', others });

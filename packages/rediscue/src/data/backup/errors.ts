@@ -73,8 +73,8 @@ interface NotWritten {
 interface NoPrimary {
   target: string;
   why: string;
-  /** Primaries of the same cluster that work. */
-  others?: readonly { host: string; port: number }[];
+  /** Primaries of the same cluster that work. `tls`: their options for redis-cli. */
+  others?: readonly { host: string; port: number; tls?: readonly string[] }[];
 }
 
 interface NotTaken {
@@ -97,6 +97,8 @@ interface OpenSlot {
   server: string;
   /** Null: some have just moved. */
   slot: number | null;
+  /** Its options for redis-cli. */
+  tls?: readonly string[];
 }
 /** Set if this user may not read whether the server sends its data by way of its snapshot file. */
 interface Blind {
@@ -136,9 +138,10 @@ export const backupErrors = defineErrors({
       [
         `Find the cause: rediscue diagnose ${quoted(target)}`,
         ...(others.length === 0 ? [] : ['Until then, copy the data of the nodes that work:']),
-        ...others.map(
-          ({ host, port }) => `  redis-cli -h ${quoted(host)} -p ${port} --rdb ${quoted(`node-${host}-${port}.rdb`)}`,
-        ),
+        ...others.map(({ host, port, tls = [] }) => {
+          const options = ['-h', host, '-p', String(port), ...tls, '--rdb', `node-${host}-${port}.rdb`];
+          return `  redis-cli ${options.map(quoted).join(' ')}`;
+        }),
       ].join('\n'),
   },
   slotOpen: {
@@ -149,9 +152,9 @@ export const backupErrors = defineErrors({
       slot === null
         ? 'a reshard is moving slots'
         : `slot ${slot} is open on ${server}: a reshard is running, or was interrupted`,
-    hint: ({ server }: OpenSlot) =>
+    hint: ({ server, tls = [] }: OpenSlot) =>
       'Try again when it is done. If none is running, close the slot: ' +
-      `redis-cli --cluster fix ${quoted(withoutBrackets(server))}`,
+      ['redis-cli', ...tls, '--cluster', 'fix', withoutBrackets(server)].map(quoted).join(' '),
   },
   slotsHidden: {
     code: 'backup/slots-hidden',

@@ -1,3 +1,4 @@
+import { parseAddress } from '../../common/network/address.ts';
 import type { Endpoint, Target } from './types.ts';
 
 /** The options with which redis-cli reaches a server over TLS. */
@@ -15,3 +16,7 @@ export function tlsOptions({ tls }: Target, { host }: Pick<Endpoint, 'host'>): s
     ...(tls.insecure ? ['--insecure'] : []),
   ];
 }
+
+/** The same for a server that is named as `HOST:PORT`. */
+export const tlsOptionsAt = (target: Target, server: string): string[] =>
+  tlsOptions(target, { host: parseAddress(server)?.host ?? server });

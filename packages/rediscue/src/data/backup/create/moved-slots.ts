@@ -1,4 +1,5 @@
 import type { Target } from '../../../redis/target/index.ts';
+import { tlsOptionsAt } from '../../../redis/target/tls-options.ts';
 import { backupErrors } from '../errors.ts';
 import type { Manifest } from '../manifest.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
@@ -17,7 +18,12 @@ export async function watchSlots(
 ): Promise<{ groups: readonly SourceGroup[]; assertStill: () => Promise<Manifest['notSaved']> }> {
   const before = await reshardStates(found, target, signal);
   const leaving = before.find((each) => each?.hasNewPeer);
-  if (leaving) throw backupErrors.slotOpen({ server: leaving.server, slot: leaving.open[0] ?? 0 });
+  if (leaving)
+    throw backupErrors.slotOpen({
+      server: leaving.server,
+      slot: leaving.open[0] ?? 0,
+      tls: tlsOptionsAt(target, leaving.server),
+    });
   const assertStill = async () => {
     if (before.length === 0) return [];
     const after = await reshardStates(found, target, signal);

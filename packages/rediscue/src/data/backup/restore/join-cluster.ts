@@ -21,6 +21,8 @@ export interface NewNode {
   busPort: number;
   slots: NonNullable<Shard['slots']>;
   hasStrayKeys: boolean;
+  /** The options of redis-cli, if its configuration has only a port with TLS. */
+  tls?: string[];
 }
 
 /** The servers that have to form a cluster after a restore into `folder`. Empty if they have one, or need none. */
@@ -56,6 +58,7 @@ export async function newNodes(
       busPort: Number(conf?.setting('cluster-port')) || 0,
       slots,
       hasStrayKeys: false,
+      ...(conf && !Number(conf.setting('port')) && Number(conf.setting('tls-port')) > 0 && { tls: tlsOptionsBy(conf) }),
     };
     await readSnapshot(shardContent(readable, shard, signal), {
       onKey: ({ key }) => {
@@ -68,6 +71,20 @@ export async function newNodes(
   return members === nodes.length ? [] : nodes;
 }
 
+/** A restore into folders has no target. A node's own certificate is the one that its server is known to accept. */
+function tlsOptionsBy(conf: RedisConf): string[] {
+  const option = (name: string, setting: string) => {
+    const file = conf.setting(setting);
+    return file ? [name, file] : [];
+  };
+  const needsCertificate = (conf.setting('tls-auth-clients') ?? 'yes') === 'yes';
+  return [
+    '--tls',
+    ...option('--cacert', 'tls-ca-cert-file'),
+    ...(needsCertificate ? [...option('--cert', 'tls-cert-file'), ...option('--key', 'tls-key-file')] : []),
+  ];
+}
+
 /**
  * A server that starts claims the slots in which it has keys, and refuses a range that includes one of them. So the
  * slots are added one by one, in a transaction, which writes nodes.conf only once.
@@ -78,7 +95,8 @@ export function joinLines(nodes: readonly NewNode[]): string[] {
       "Warning: don't join servers in these folders. A shard has keys outside its slots, and a node that loses a " +
         'slot deletes its keys. Create an empty cluster with `redis-cli --cluster create`, and restore with --to.',
     ];
-  const cli = (index: number) => `redis-cli -h $host${index + 1} -p $port${index + 1}`;
+  const program = (index: number) => ['redis-cli', ...(nodes[index]?.tls ?? [])].map(quoted).join(' ');
+  const cli = (index: number) => `${program(index)} -h $host${index + 1} -p $port${index + 1}`;
   const meet = `CLUSTER MEET $host1 $port1 ${nodes[0]?.busPort || ''}`.trim();
   const commands = [
     ...nodes.map(({ host, port }, index) => `host${index + 1}=${quoted(host)} port${index + 1}=${port}`),
@@ -99,7 +117,7 @@ export function joinLines(nodes: readonly NewNode[]): string[] {
     '',
     ...commands.map((command) => `  ${command}`),
     '',
-    'After a few seconds, count the keys: redis-cli --cluster check $host1:$port1',
+    `After a few seconds, count the keys: ${program(0)} --cluster check $host1:$port1`,
     'The cluster has no replicas until you add them.',
   ];
 }

@@ -3,6 +3,7 @@ import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { type Command, ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
+import { tlsOptionsAt } from '../../../redis/target/tls-options.ts';
 import { haveMoved } from '../create/moved-slots.ts';
 import { backupErrors } from '../errors.ts';
 import type { Gap } from '../gap/gap.ts';
@@ -92,8 +93,10 @@ export async function restoreToServer({
     if (
       groups.some(({ slots }) => slots !== null) &&
       haveMoved(groups, await settledSources(target, signal, { empties: true }))
-    )
-      throw backupErrors.slotOpen({ server: destinations[0]?.server ?? target.fact.name, slot: null });
+    ) {
+      const server = destinations[0]?.server ?? target.fact.name;
+      throw backupErrors.slotOpen({ server, slot: null, tls: tlsOptionsAt(target, server) });
+    }
     await assertMayReplace(destinations, signal);
     await gap?.assertSaved(destinations);
     const before = await readCounts(destinations, signal);

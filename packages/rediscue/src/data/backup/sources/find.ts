@@ -16,6 +16,7 @@ import {
   text,
 } from '../../../redis/index.ts';
 import { announcedAt, type Endpoint, type Target } from '../../../redis/target/index.ts';
+import { tlsOptions } from '../../../redis/target/tls-options.ts';
 import { createErrors } from '../create/errors.ts';
 import { backupErrors } from '../errors.ts';
 import { clusterGroups } from './cluster-groups.ts';
@@ -118,7 +119,9 @@ async function ofCluster(
     throw backupErrors.noPrimary({
       target: target.fact.name,
       why: `${lost.what} of the cluster ${lost.why}`,
-      others: groups.flatMap(({ candidates }) => candidates.at(-1)?.endpoint ?? []),
+      others: groups
+        .flatMap(({ candidates }) => candidates.at(-1)?.endpoint ?? [])
+        .map(({ host, port }) => ({ host, port, tls: tlsOptions(target, { host }) })),
     });
   if (lost !== null) onLost?.(lost);
   return groups;

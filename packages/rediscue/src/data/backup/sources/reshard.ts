@@ -2,6 +2,7 @@ import { isRediscueError } from '../../../common/errors/errors.ts';
 import { isErrorOf } from '../../../redis/errors/reply.ts';
 import { ConnectionLost, infoParts, parseClusterNodes, parseInfo } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { tlsOptionsAt } from '../../../redis/target/tls-options.ts';
 import { backupErrors } from '../errors.ts';
 import { askPrimaries } from './ask-primaries.ts';
 import { findSources, type SourceGroup } from './find.ts';
@@ -72,6 +73,11 @@ export async function settledSources(
   const blind = empties ? states.find((each) => each?.lacksRight) : undefined;
   if (blind) throw backupErrors.slotsHidden({ server: blind.server });
   const state = states.find((each) => each?.open.length);
-  if (state) throw backupErrors.slotOpen({ server: state.server, slot: state.open[0] ?? 0 });
+  if (state)
+    throw backupErrors.slotOpen({
+      server: state.server,
+      slot: state.open[0] ?? 0,
+      tls: tlsOptionsAt(target, state.server),
+    });
   return groups;
 }
