@@ -124,7 +124,7 @@ row_printed_fix_behind_shell() {
 row_repair_without_volume() {
   up 'command: --dir /home/redis' && docker compose stop && docker cp shop-redis-1:/home/redis/dump.rdb cut && truncate -s -4 cut &&
     docker cp cut shop-redis-1:/home/redis/dump.rdb && docker compose up -d && docker wait shop-redis-1 || broken "no damage"
-  dev 'rediscue run repair-snapshot --yes' || wrong "the repair fails"
+  dev 'rediscue run repair-snapshot --set accept-data-loss=yes --yes' || wrong "the repair fails"
   whole "by the repair"
   dev 'rediscue undo --yes' && docker cp shop-redis-1:/home/redis/dump.rdb back && cmp cut back || wrong "the undo fails"
 }

@@ -21,7 +21,8 @@ export const handlers: Handlers = {
   },
   'run start': {
     tidiesUp: true,
-    run: async ({ plan }, context) => (await (await runs()).runSavedPlan({ plan, yes: true }, context)).document,
+    run: async ({ plan }, context) =>
+      (await (await runs()).runSavedPlan({ plan, yes: true, isRead: true }, context)).document,
   },
   'run undo': {
     tidiesUp: true,

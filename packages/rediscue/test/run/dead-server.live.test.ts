@@ -112,7 +112,9 @@ test('a snapshot that ends in zeros is cut before them', async () => {
   await kill();
   const file = join(project, `${primary}/dump.rdb`);
   overwrite(file, statSync(file).size - 4096, '\0'.repeat(4096));
-  expect(await run(null, 'run', 'repair-snapshot', '--yes')).toMatchObject({ status: 0 });
+  expect(await run(null, 'run', 'repair-snapshot', '--set', 'accept-data-loss=yes', '--yes')).toMatchObject({
+    status: 0,
+  });
   expect(Number(call(primary, 'DBSIZE'))).toBeGreaterThan(100);
 });
 

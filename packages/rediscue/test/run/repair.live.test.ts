@@ -39,13 +39,15 @@ async function run(server: Server, ...args: string[]) {
   return runCommand(site.world, args, { environment, folder: server.folder, through });
 }
 
+const accepted = ['--set', 'accept-data-loss=yes'];
+
 const document = ({ stdout }: { stdout: string }) => RunDocument.parse(JSON.parse(stdout));
 
 /** Repairs the data of a server, and undoes that. Returns the keys that it had then. */
 async function repairAndUndo(server: Server, runbook: string, ...values: string[]): Promise<number> {
   const data = join(server.folder, 'data');
   const before = filesOf(data);
-  const done = await run(server, 'run', runbook, ...values, '--yes', '--json');
+  const done = await run(server, 'run', runbook, ...values, ...accepted, '--yes', '--json');
   expect(done).toMatchObject({ status: 0, stderr: '' });
   expect(document(done)).toMatchObject({
     outcome: 'done',
@@ -72,6 +74,10 @@ test('a damaged snapshot is cut behind its last whole key, and undo puts the dam
   const plan = await run(server, 'run', 'repair-snapshot', '--dry-run');
   expect(plan).toMatchObject({ status: 0, stdout: expect.stringMatching(/ keys can't be read, and are lost\./) });
   expect(plan.stdout).toMatch(/The newest backup is .* old and has 5,000 keys/);
+  expect(await run(server, 'run', 'repair-snapshot', '--yes')).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining('rediscue run repair-snapshot --set accept-data-loss=yes'),
+  });
   const keys = await repairAndUndo(server, 'repair-snapshot');
   expect(keys).toBeGreaterThan(500);
   expect(keys).toBeLessThan(5000);
@@ -82,10 +88,14 @@ test('a damaged or incomplete append-only file ends where it can be read', async
   for (let id = 0; id < 50; id += 1) await server.call('SET', `order:${id}`, 'paid');
   const log = join(server.folder, 'data/appendonlydir/appendonly.aof.1.incr.aof');
   await failsToStart(server, () => overwrite(log, readFileSync(log).indexOf('order:30'), '~~~~~~~~~~~~~'));
+  expect(await run(server, 'run', 'repair-log', '--yes')).toMatchObject({
+    status: 3,
+    stderr: expect.stringContaining('rediscue run repair-log --set accept-data-loss=yes'),
+  });
   expect(await repairAndUndo(server, 'repair-log')).toBe(30);
 
   rmSync(log);
-  expect(await run(server, 'run', 'repair-log', '--yes')).toMatchObject({ status: 0 });
+  expect(await run(server, 'run', 'repair-log', ...accepted, '--yes')).toMatchObject({ status: 0 });
   await server.call('SHUTDOWN', 'NOSAVE').catch(() => undefined);
 });
 

@@ -84,7 +84,7 @@ describe.runIf(can('containers'))("in a volume that this machine doesn't show", 
     const { volume, run, call, damage } = await serve('snapshot', 'no');
     expect((await call('backup', 'create')).status).toBe(0);
     await damage(() => truncateSync(join(volume, 'dump.rdb'), 9000));
-    const { id } = await run('repair-snapshot');
+    const { id } = await run('repair-snapshot', '--set', 'accept-data-loss=yes');
     expect(await engine.cli('snapshot', 'DBSIZE')).toMatch(/^5\d\d$/);
     await run('undo', id ?? '');
     await run('restore-backup');

@@ -11,7 +11,7 @@ test("with --yes, a plan's warnings are in the text and in JSON", { timeout: 180
   const run = async (line: string): Promise<string> =>
     (await runCommand(world, [...line.split(' '), '--yes'], options)).stdout;
   const warnings = async (line: string): Promise<string> => String(JSON.parse(await run(`${line} --json`)).warnings);
-  expect(await run('config apply save=')).toMatch(/^ {2}! .*restart/);
+  expect(await run('config apply save= --accept-data-loss')).toMatch(/^ {2}! .*restart/);
   expect(await warnings('acl apply cron -set --observe 0s')).toContain('No client of cron was seen');
   expect(await warnings('run stop-writes')).toContain('lasts through a restart');
   await run('config apply min-replicas-to-write=0');

@@ -42,7 +42,7 @@ async function harmlessRun(runbook: Runbook, surveyed: ProjectSurvey, context: R
   const run = await planAnyRun(runbook, surveyed, {}, context);
   const deletes = run.plan.operations.some((operation) => describe(operation).effect === 'destructive');
   const names = [runbook.name, ...(run.plan.included ?? [])];
-  if (!deletes && !run.losing.some((name) => names.includes(name))) return run;
+  if (!deletes && run.plan.loss === undefined && !run.losing.some((name) => names.includes(name))) return run;
   throw runErrors.notPossible({
     why: `${runbook.name} ${deletes ? 'deletes data' : 'can lose data here'}, so a person has to start it`,
     instead: `rediscue run ${runbook.name}`,

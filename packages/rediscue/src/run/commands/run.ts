@@ -1,7 +1,7 @@
 import { errors } from '../../common/errors/errors.ts';
 import { rememberSecret } from '../../common/secrets/known-secrets.ts';
 import { runErrors } from '../contract/errors.ts';
-import { isAllowed } from '../guard/consent.ts';
+import { isAllowed, refuseUnacceptedLoss } from '../guard/consent.ts';
 import type { Runbook } from '../plan/runbook.ts';
 import { fileFix } from '../runbooks/file-fix.ts';
 import { typedVariable } from '../runners/hosted/new-value.ts';
@@ -66,6 +66,7 @@ async function runOne(
     );
     if (request.savePlan) return planOnly(run, keepPlan(run, given, named ?? undefined, context));
     if (request.dryRun) return planOnly(run);
+    if (request.yes) refuseUnacceptedLoss(run.plan);
     const refusal = runErrors.noConsent({ runbook: runbook.name });
     const ask = (production: string | null) => request.ask?.({ kind: 'steps', plan: run.plan, production });
     if (!(await isAllowed(run.target, request, refusal, context, ask))) return declined(planDocument(run, 'declined'));

@@ -1,6 +1,6 @@
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { runErrors } from '../contract/errors.ts';
-import { isAllowed } from '../guard/consent.ts';
+import { isAllowed, refuseUnacceptedLoss } from '../guard/consent.ts';
 import { nameInJournal } from '../journal/name-in-journal.ts';
 import { readPlan, refuseUsed, type SavedPlan, savePlan } from '../journal/plans.ts';
 import { runsOf } from '../journal/records.ts';
@@ -29,9 +29,12 @@ export const keepPlan = (
 
 /**
  * Does exactly the plan that a person has read. Throws `run/unknown-plan`, `run/plan-used`, and `run/plan-outdated`
- * with what has changed since: then nothing is done.
+ * with what has changed since: then nothing is done. `isRead`: a person has confirmed the plan elsewhere.
  */
-export async function runSavedPlan(request: StartRequest & { plan: string }, context: RunContext): Promise<RunResult> {
+export async function runSavedPlan(
+  request: StartRequest & { plan: string; isRead?: boolean },
+  context: RunContext,
+): Promise<RunResult> {
   const { plan: id, dryRun = false } = request;
   const { runbooks } = await prepareRunbooks(dryRun, context);
   const runs = runsOf(context.folder);
@@ -44,6 +47,7 @@ export async function runSavedPlan(request: StartRequest & { plan: string }, con
   const { unsaved = [], diff = [], next = [], caveats = [], needsNextSteps = false, logins } = present.plan;
   const run = { ...present, plan: { ...saved, unsaved, diff, next, caveats, needsNextSteps, logins } };
   if (dryRun) return planOnly(run, id);
+  if (request.yes && !request.isRead) refuseUnacceptedLoss(present.plan);
   const refusal = runErrors.noConsent({ runbook: saved.runbook });
   // The target may have been named when the plan was saved.
   const asking = { yes: request.yes, target: request.target ?? saved.named ?? undefined };

@@ -3,7 +3,7 @@ import { comparable, type Target } from '../../redis/target/index.ts';
 import type { RunDocument } from '../contract/documents.ts';
 import { runErrors } from '../contract/errors.ts';
 import { lossKey } from '../engine/document.ts';
-import { isAllowed } from '../guard/consent.ts';
+import { isAllowed, refuseUnacceptedLoss } from '../guard/consent.ts';
 import { readRun, readRuns, runsOf } from '../journal/records.ts';
 import { config } from '../runbooks/config.ts';
 import { lossAtRestart } from '../saving/losses.ts';
@@ -20,7 +20,7 @@ import { namedAgain } from './target-of-run.ts';
 export interface SettingsRequest extends StartRequest {
   /** Each as `NAME=VALUE`. */
   settings: readonly string[];
-  /** Also if Redis then deletes keys at once. */
+  /** Also if Redis then deletes keys at once, or saves them no more. */
   acceptsDataLoss?: boolean;
   /** Also if clients then get errors. */
   breaksClients?: boolean;
@@ -44,6 +44,7 @@ export async function changeSettings(request: SettingsRequest, context: RunConte
     const { plan } = run;
     if (plan.operations.length === 0) return onlyInFiles(plan);
     if (dryRun) return { kind: 'planned', status: 0, document: settingsDocument(run, 'planned'), run };
+    if (request.yes) refuseUnacceptedLoss(plan);
     const refusal = runErrors.noConsent({ runbook: 'config apply' });
     const ask = (production: string | null) => request.ask?.({ kind: 'settings', plan, production });
     if (!(await isAllowed(run.target, request, refusal, context, ask)))

@@ -5,6 +5,7 @@ import type { Target } from '../../redis/target/index.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { runErrors } from '../contract/errors.ts';
 import { productionIn } from '../harms/production.ts';
+import type { Plan } from '../plan/runbook.ts';
 
 interface Asking {
   yes?: boolean | undefined;
@@ -37,6 +38,12 @@ export const mayChange = (
   context: Context & Questions,
 ): Promise<boolean> =>
   isAllowed(target, asking, refusal, context, (production) => askToChange(question, production, context));
+
+/** For a run that nobody confirms after reading its plan. Throws `run/not-possible` if it would lose data. */
+export function refuseUnacceptedLoss({ loss }: Pick<Plan, 'loss'>): void {
+  if (loss === undefined) return;
+  throw runErrors.notPossible({ why: loss.what.replace(/\.$/, ''), instead: `If you accept that: ${loss.command}` });
+}
 
 /** Asks whether to do what the text says. For production, only its name means yes. */
 export async function askToChange(

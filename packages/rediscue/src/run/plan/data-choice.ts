@@ -3,6 +3,7 @@ import { isRoot, usesSudo } from '../../common/os/root.ts';
 import { printable } from '../../common/text/printable.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { runErrors } from '../contract/errors.ts';
+import type { PlannedLoss } from './runbook.ts';
 
 /** Data that a server could start with. `use`: the value of that parameter which chooses it. */
 interface DataSet {
@@ -21,6 +22,21 @@ export function chosenData<Use extends string>(use: string | undefined, choices:
   });
 }
 
+function commandFor(runbook: string, given: Readonly<Record<string, string>>): string {
+  const values = Object.entries(given).map(([name, value]) => `--set ${quoted(`${name}=${value}`)}`);
+  return `${isRoot() && usesSudo() ? 'sudo ' : ''}rediscue run ${runbook} ${values.join(' ')}`;
+}
+
+/** The loss of a plan, unless the user's values accept it. */
+export const lossUnlessAccepted = (
+  what: string,
+  runbook: string,
+  given: Readonly<Record<string, string>>,
+): PlannedLoss | undefined =>
+  given['accept-data-loss'] === 'yes'
+    ? undefined
+    : { what, command: commandFor(runbook, { ...given, 'accept-data-loss': 'yes' }) };
+
 /** Neither size nor age says which data is right. `given`: the user's other values, which each command repeats. */
 export function choiceNeeded(
   runbook: string,
@@ -28,11 +44,7 @@ export function choiceNeeded(
   sets: readonly DataSet[],
   given: Readonly<Record<string, string>> = {},
 ): RediscueError {
-  const sudo = isRoot() && usesSudo() ? 'sudo ' : '';
-  const lines = sets.map(({ use, words }) => {
-    const values = Object.entries({ ...given, use }).map(([name, value]) => `--set ${quoted(`${name}=${value}`)}`);
-    return `Use ${words}: ${sudo}rediscue run ${runbook} ${values.join(' ')}`;
-  });
+  const lines = sets.map(({ use, words }) => `Use ${words}: ${commandFor(runbook, { ...given, use })}`);
   return runErrors.notPossible({
     why: `${server} has two sets of data, and you have to choose one. The other one is kept`,
     instead: lines.join('\n'),

@@ -68,12 +68,21 @@ export interface NextStep {
   command: string;
 }
 
+export interface PlannedLoss {
+  /** A sentence. */
+  what: string;
+  /** The whole command that accepts it. */
+  command: string;
+}
+
 export interface Plan {
   /** `Free memory on cache-1`. */
   title: string;
   operations: readonly Operation[];
   /** What a person should know before saying yes. */
   notes?: readonly string[];
+  /** Data that the run gives up, unless a value has accepted that already. `--yes` alone doesn't. */
+  loss?: PlannedLoss | undefined;
   /** More notes, which the result repeats: what the run leaves out, or doesn't know. */
   caveats?: readonly string[];
   /** The problem stays until a person takes the steps in `caveats`, so the result doesn't claim or check its end. */

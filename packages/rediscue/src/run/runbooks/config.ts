@@ -11,7 +11,10 @@ export const config = defineRunbook<SettingsPlan>({
   reviewed: '2026-12-22',
   parameters: {
     settings: { what: 'Settings with their new values.', example: 'maxmemory=2gb appendonly=yes', isRequired: true },
-    'accept-data-loss': { what: 'yes: also if Redis then deletes keys at once.', example: 'yes' },
+    'accept-data-loss': {
+      what: 'yes: also if Redis then deletes keys at once, or saves them no more.',
+      example: 'yes',
+    },
   },
   plan: (situation, { settings = '', 'accept-data-loss': accepted }) =>
     planSettings(situation, settings, accepted === 'yes'),

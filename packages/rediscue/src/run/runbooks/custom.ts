@@ -61,6 +61,7 @@ export const customRunbook = (
       title: settings.what,
       operations: parts.flatMap(({ operations }) => operations),
       notes: parts.flatMap(({ notes = [] }) => notes),
+      loss: parts.find(({ loss }) => loss)?.loss,
       logins: parts.findLast(({ logins }) => logins)?.logins,
       caveats: parts.flatMap(({ caveats = [] }) => caveats),
       unsaved: parts.flatMap(({ unsaved = [] }) => unsaved),

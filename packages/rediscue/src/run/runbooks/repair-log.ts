@@ -5,6 +5,7 @@ import { type DamagedLog, examineLog } from '../../data/backup/repair/log.ts';
 import { type CheckedPart, lossOfLog } from '../../redis/rdb/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { saveData } from '../operations/save-data.ts';
+import { lossUnlessAccepted } from '../plan/data-choice.ts';
 import { defineRunbook } from '../plan/runbook.ts';
 import { fromReplica } from './steps/from-replica.ts';
 import { backupNotes } from './steps/newest-backup.ts';
@@ -19,6 +20,8 @@ import {
   startNote,
 } from './steps/stopped-server.ts';
 
+const allKept = 'Every write in these files is kept.';
+
 export const repairLog = defineRunbook({
   name: 'repair-log',
   what: 'Start Redis with a damaged append-only file',
@@ -26,8 +29,8 @@ export const repairLog = defineRunbook({
   minutes: 2,
   owner: 'the maintainers of Rediscue',
   reviewed: '2026-12-21',
-  parameters: {},
-  plan: async (situation) => {
+  parameters: { 'accept-data-loss': { what: 'yes: also if writes after the damage are lost.', example: 'yes' } },
+  plan: async (situation, given) => {
     const codes = ['persistence/log-corrupt', 'persistence/log-truncated'] as const;
     const { at, fault } = damagedServer(situation, codes, 'append-only file');
     if (fault.isLive)
@@ -72,6 +75,14 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
+    const parts = at.get('data')?.appendOnly?.parts ?? [];
+    const lost = lossText(log, readable, parts);
+    // A command that a crash has cut off was never acknowledged.
+    const isTorn =
+      kind === 'damaged' &&
+      !file.includes('.base.') &&
+      basename(parts.at(-1)?.file ?? '') === basename(file) &&
+      situation.causes.every(({ code }) => code === 'persistence/log-truncated');
     return {
       title: `Repair the append-only file of ${at.subject}`,
       operations: [
@@ -86,11 +97,8 @@ export const repairLog = defineRunbook({
         }),
         ...start,
       ],
-      notes: [
-        lossText(log, readable, at.get('data')?.appendOnly?.parts ?? []),
-        ...(await backupNotes(situation)),
-        ...startNote(start, at),
-      ],
+      loss: isTorn || lost === allKept ? undefined : lossUnlessAccepted(lost, 'repair-log', given),
+      notes: [lost, ...(await backupNotes(situation)), ...startNote(start, at)],
     };
   },
 });
@@ -110,6 +118,6 @@ export function lossText(
   const isChecked = kind === 'damaged' && damaged?.lossBytes != null;
   const lost = (isChecked ? lossOfLog(parts) : null) ?? lostBytes - (damaged?.zeroBytes ?? 0);
   return lost <= 0
-    ? 'Every write in these files is kept.'
+    ? allKept
     : `${bytes(lost)} after the damage ${lost === 1 ? 'is' : 'are'} lost: later commands assume data that is missing.`;
 }

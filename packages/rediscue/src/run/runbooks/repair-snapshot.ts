@@ -8,7 +8,7 @@ import { type ReadablePart, readablePart } from '../../redis/rdb/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { RepairInput } from '../operations/repair-data.ts';
 import { saveData } from '../operations/save-data.ts';
-import { choiceNeeded, chosenData } from '../plan/data-choice.ts';
+import { choiceNeeded, chosenData, lossUnlessAccepted } from '../plan/data-choice.ts';
 import { defineRunbook } from '../plan/runbook.ts';
 import { fromReplica } from './steps/from-replica.ts';
 import { loadIgnored } from './steps/ignored-snapshot.ts';
@@ -36,6 +36,7 @@ export const repairSnapshot = defineRunbook({
       what: 'If a whole copy is beside the snapshot: copy, or readable for the rest of the damaged file.',
       example: 'copy',
     },
+    'accept-data-loss': { what: "yes: also if keys that can't be read are lost.", example: 'yes' },
   },
   plan: async (situation, given) => {
     const use = chosenData(given.use, ['copy', 'readable']);
@@ -56,12 +57,17 @@ export const repairSnapshot = defineRunbook({
     const { folder, names } = data;
     const file = join(folder, names.snapshot);
     const part = await readData(data, (here) => readablePart(join(here, names.snapshot), 'snapshot', signal), signal);
-    const planOf = async (repair: Pick<RepairInput, 'title' | 'from' | 'to' | 'copy'>, losses: string[]) => {
+    const planOf = async (
+      repair: Pick<RepairInput, 'title' | 'from' | 'to' | 'copy'>,
+      losses: string[],
+      lost: string | undefined,
+    ) => {
       const start = starting(at, seconds, { loads: 'snapshot', container: data.container });
       const keptIn = `before-repair-${stampOf(at.nowMs)}`;
       return {
         title: `Repair the snapshot of ${at.subject}`,
         operations: [...repairing(at, { ...data, what: 'snapshot', seconds, keptIn, ...repair }), ...start],
+        loss: lost === undefined ? undefined : lossUnlessAccepted(lost, 'repair-snapshot', given),
         notes: [...losses, ...(await backupNotes(situation)), ...startNote(start, at)],
       };
     };
@@ -80,7 +86,7 @@ export const repairSnapshot = defineRunbook({
         { use: 'copy', words: `the whole copy ${copyWords}` },
       ];
       // The diagnosis prints these below its own suggestion, so that one comes first.
-      throw choiceNeeded('repair-snapshot', at.subject, copyBeside(at)?.isBetter ? sets.toReversed() : sets);
+      throw choiceNeeded('repair-snapshot', at.subject, copyBeside(at)?.isBetter ? sets.toReversed() : sets, given);
     }
     if (copy && use !== 'readable')
       return planOf(
@@ -94,6 +100,7 @@ export const repairSnapshot = defineRunbook({
           `The copy is ${copyWords}. Later writes are lost.`,
           `The damaged file is kept. It has ${plural(part?.keys ?? 0, 'readable key')}.`,
         ],
+        `writes since ${copyWords} are lost`,
       );
     if (part === null)
       throw runErrors.notPossible({
@@ -107,10 +114,11 @@ export const repairSnapshot = defineRunbook({
       });
     const { keys, announced } = part;
     const from = announced === null ? bytes(fault.file?.bytes ?? 0) : plural(announced, 'key');
-    return planOf({ title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') }, [
-      ...lossNotes(part),
-      ...(copy ? [`${copy.file} isn't used, and may have the lost keys.`] : []),
-    ]);
+    return planOf(
+      { title: `Keep what can be read of ${file}`, from, to: plural(keys, 'key') },
+      [...lossNotes(part), ...(copy ? [`${copy.file} isn't used, and may have the lost keys.`] : [])],
+      part.isOnlyChecksum ? undefined : lossNotes(part)[0],
+    );
   },
 });
 

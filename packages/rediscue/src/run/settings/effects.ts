@@ -108,11 +108,19 @@ function deletion({ at, settings, eviction }: ServerChanges): Consequence[] {
   return [{ text, harm: 'deletes' }];
 }
 
-function endOfSaving(servers: readonly ServerChanges[]): Consequence[] {
-  const names = servers
+/** The servers that saved their data until this change. */
+const savingNoMore = (servers: readonly ServerChanges[]): EndpointView[] =>
+  servers
     .filter(({ after }) => after('appendonly') !== 'yes' && after('save') === '')
     .filter(({ settings }) => settings.some(({ name, from, to }) => /^(appendonly|save)$/.test(name) && from !== to))
-    .map(({ at }) => at.subject);
+    .map(({ at }) => at);
+
+/** What the next restart loses by this change. Null: nothing, because the servers save, or have no keys. */
+export const unsavedKeys = (servers: readonly ServerChanges[]): string | null =>
+  savingNoMore(servers).some((at) => keyCounts(at)?.keys !== 0) ? (endOfSaving(servers)[0]?.text ?? null) : null;
+
+function endOfSaving(servers: readonly ServerChanges[]): Consequence[] {
+  const names = savingNoMore(servers).map(({ subject }) => subject);
   if (names.length === 0) return [];
   const verb = names.length === 1 ? 'saves' : 'save';
   return [{ text: `${listed(names)} ${verb} nothing any more: a restart loses all data.`, harm: null }];

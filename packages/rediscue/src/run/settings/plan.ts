@@ -1,4 +1,5 @@
 import { bytes } from '../../common/text/bytes.ts';
+import { quoted } from '../../common/text/quoted.ts';
 import { diskOf } from '../../data/backup/server-disk.ts';
 import { shellLines } from '../../diagnose/judge/actions/shell.ts';
 import { clientOf } from '../../diagnose/judge/causes/cloud/clients/index.ts';
@@ -18,7 +19,7 @@ import { isEditedByLine } from '../saving/lasting.ts';
 import { meantValue } from '../saving/setting-kinds.ts';
 import { type AskedSetting, askedSettings } from './asked.ts';
 import { changesOf, refuseLockout, refuseUnfit } from './changes.ts';
-import { type Consequence, effectsOf } from './effects.ts';
+import { type Consequence, effectsOf, unsavedKeys } from './effects.ts';
 import { groupOf } from './group.ts';
 import { keepingOldLogs } from './old-logs.ts';
 import { overridesOf } from './overridden.ts';
@@ -109,6 +110,8 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     (name) => `${name} doesn't answer, and keeps its settings. Run this again when ${when}.`,
   );
   const problems = foreseen(servers, situation);
+  const lost = mayDelete ? null : unsavedKeys(servers);
+  const words = asked.map(({ name, text: value }) => quoted(`${name}=${value}`)).join(' ');
   return {
     title: `Set ${names} on ${everywhere}`,
     operations: [...oldLogs.operations, ...operations],
@@ -121,6 +124,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
       ...byHand,
       ...left,
     ],
+    loss: lost === null ? undefined : { what: lost, command: `rediscue config apply ${words} --accept-data-loss` },
     servers,
     effects,
     byHand,

@@ -76,8 +76,8 @@ export const serverScenes: readonly Scene[] = [
     outage: blockWithScript,
     undo: null,
   },
-  { command: 'run repair-log', config: { appendonly: 'yes' }, ...damagedBy(damageLog) },
-  { command: 'run repair-snapshot', config: { save: '3600 1' }, ...damagedBy(cutSnapshot) },
+  { command: 'run repair-log --set accept-data-loss=yes', config: { appendonly: 'yes' }, ...damagedBy(damageLog) },
+  { command: 'run repair-snapshot --set accept-data-loss=yes', config: { save: '3600 1' }, ...damagedBy(cutSnapshot) },
   {
     command: 'run repair-snapshot',
     situation: 'ignored',

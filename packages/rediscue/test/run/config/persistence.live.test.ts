@@ -26,6 +26,20 @@ test.each([
   expect(await effects(world, server, settings)).toEqual(texts.map((text) => expect.stringContaining(text)));
 });
 
+test('--yes alone ends saving only on a server without keys', async () => {
+  await using world = new World();
+  const server = await startServer(world, { config: { appendonly: 'no', save: '3600 1' } });
+  const apply = (...words: string[]) =>
+    runCommand(world, ['config', 'apply', ...words, '--yes', '--target', `redis://127.0.0.1:${server.port}`]);
+  expect(await apply('save=')).toMatchObject({ status: 0 });
+  expect(await apply('save=3600 1')).toMatchObject({ status: 0 });
+  await server.call('SET', 'order', 'paid');
+  const wayOn = expect.stringMatching(/rediscue config apply save= .*--accept-data-loss/);
+  expect(await apply('save=')).toMatchObject({ status: 3, stderr: wayOn });
+  expect(String(await server.call('CONFIG', 'GET', 'save'))).toContain('3600 1');
+  expect(await apply('save=', '--accept-data-loss')).toMatchObject({ status: 0 });
+});
+
 test('the plan names a replica that was the only server to save', async () => {
   await using world = new World();
   const { primary, replicas } = await startReplicated(world, { primary: { config: { save: '""' } } });

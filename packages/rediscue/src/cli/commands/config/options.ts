@@ -11,7 +11,7 @@ export const applyOptions = {
   'break-clients': { type: 'boolean', what: 'Keep the change even if clients then get errors.' },
   'accept-data-loss': {
     type: 'boolean',
-    what: 'Change the settings even if Redis then deletes keys, or its disk may fill up.',
+    what: 'Change the settings even if Redis then deletes keys, stops saving, or may fill its disk.',
   },
   budget,
   'dry-run': runOptions['dry-run'],
