@@ -7,31 +7,56 @@ import { startWithModule } from './with-modules.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
 
-it('names the search indexes that a backup lacks, and that a restore or its undo deletes', async () => {
+const info = `return {'index_name', ARGV[1], 'index_definition', {'key_type', 'HASH', 'prefixes', {'item:'}},
+  'attributes', {{'identifier', 'title', 'attribute', 'title', 'type', 'TEXT', 'SORTABLE'}}}`;
+const created = 'FT.CREATE shop ON HASH PREFIX 1 item: SCHEMA title TEXT SORTABLE';
+
+/** A server whose `indexes` are gone after FLUSHALL, as those of RediSearch. They have the command that made them. */
+async function startSearch(world: World, ...names: string[]) {
+  const indexes = new Map(names.map((name) => [name, 'by hand']));
+  const started = await startWithModule(world, (words) => {
+    const [name = '', first = ''] = words;
+    if (/^flush/i.test(name)) indexes.clear();
+    if (name === 'FT.CREATE') indexes.set(first, words.join(' '));
+    const answers: Record<string, string[]> = {
+      'FT._LIST': ['EVAL', 'return ARGV', '0', ...indexes.keys()],
+      'FT.INFO': ['EVAL', info, '0', first],
+      'FT.CREATE': ['PING'],
+    };
+    return words.join(' ') === 'COMMAND INFO FT._LIST' ? ['COMMAND', 'INFO', 'PING'] : (answers[name] ?? null);
+  });
+  return { ...started, indexes };
+}
+
+it("a restore and its undo keep the server's search indexes, and create those of the backup", async () => {
   await using world = new World();
-  const { server, url } = await startWithModule(world, ([name]) => (name === 'FT._LIST' ? ['KEYS', 'idx:*'] : null));
+  const [source, { server, url, indexes }] = [await startSearch(world, 'shop'), await startSearch(world, 'own')];
   const run = (...args: string[]) => runCommand(world, args);
-  const backup = async (...args: string[]) => (await run('backup', ...args, '--store', 'store')).stdout;
-  const restore = (flag: string) => backup('restore', 'latest', '--to', url, flag);
+  await source.server.call('SET', 'k', '1');
+  await server.call('MSET', 'a', '1', 'b', '2');
+  await run('backup', 'create', source.url);
+  expect(await run('backup', 'restore', 'latest', '--to', url, '--yes')).toMatchObject({ status: 0 });
+  expect(Object.fromEntries(indexes)).toEqual({ own: 'by hand', shop: created });
+  expect(String(await server.call('KEYS', '*'))).toBe('k');
+  expect(await run('undo', '--yes')).toMatchObject({ status: 0 });
+  expect([indexes.get('own'), await server.call('DBSIZE')]).toEqual(['by hand', 2]);
+
+  const plain = `redis://127.0.0.1:${(await startServer(world)).port}`;
+  const without = await run('backup', 'restore', 'latest', '--to', plain, '--yes');
+  expect(without).toMatchObject({ status: 1, stdout: expect.stringMatching(/no\s+search\s+module.*shop/s) });
+});
+
+it("a restore stops if it can't keep them", async () => {
+  await using world = new World();
+  const { server, url, indexes } = await startSearch(world, 'shop');
   await server.call('SET', 'k', '1');
-  expect(await backup('create', url)).not.toContain('search index');
-  expect(await restore('--dry-run')).not.toContain('search index');
-
-  await server.call('SET', 'idx:shop', '1');
-  expect(await restore('--dry-run')).toMatch(/1 search index \(idx:shop\).*undo/s);
-  const runbook = await run('run', 'restore-backup', '--target', url, '--set', 'store=store', '--dry-run');
-  expect(runbook.stdout).toContain('idx:shop');
-  const restored = await restore('--yes');
-  expect(restored).toContain('deleted 1 search index (idx:shop)');
-
-  await server.call('SET', 'idx:new', '1');
-  expect(await backup('create', url)).toMatch(/Not saved: search indexes.*idx:new/s);
-  expect(await restore('--dry-run')).toMatch(/Not in the backup: search indexes.*idx:new/s);
-  const undo = ['undo', /rediscue undo (\S+)/.exec(restored)?.[1] ?? '', '--yes'];
-  const refused = await run(...undo);
-  expect(refused.stdout + refused.stderr).toContain('idx:new');
-  expect(await server.call('EXISTS', 'idx:new')).toBe(1);
-  expect((await run(...undo, '--accept-data-loss')).stdout).toMatch(/idx:new.*Not\s+in\s+the\s+backup.*idx:shop/s);
+  await runCommand(world, ['backup', 'create', url]);
+  await server.call('ACL', 'SETUSER', 'default', '-unlink');
+  const restore = ['backup', 'restore', 'latest', '--to', url, '--yes'];
+  expect((await runCommand(world, restore)).stderr).toContain('ACL SETUSER default +scan +unlink');
+  expect(indexes.get('shop')).toBe('by hand');
+  expect(await runCommand(world, [...restore, '--accept-data-loss'])).toMatchObject({ status: 0 });
+  expect(indexes.get('shop')).toBe(created);
 });
 
 it('counts the indexes of Valkey Search in a file, and not its other sections', async () => {

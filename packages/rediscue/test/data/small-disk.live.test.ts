@@ -44,6 +44,13 @@ describe.runIf(can('mounts'))('a server with little disk space', () => {
     expect(await run(world.folder, 'backup', 'create', url)).toContain('Saved backup');
   });
 
+  it("isn't asked for its first snapshot if the data is larger than the free space", async () => {
+    const { client, run, url } = await onDisk(1_000_000, { 'repl-diskless-sync': 'no' });
+    await client.call('CONFIG', 'SET', 'save', '3600 1');
+    expect(await run(world.folder, 'backup', 'create', url)).toContain('backup/no-disk-space');
+    expect(String(await client.call('SET', 'new', '1'))).toBe('OK');
+  });
+
   it("isn't asked for a snapshot of data that has outgrown the disk", async () => {
     const { client, run, url } = await onDisk(6_000_000, { save: '3600 1' });
     for (let index = 0; index < 500; index++) await client.call('SET', `more:${index}`, randomBytes(20_000));

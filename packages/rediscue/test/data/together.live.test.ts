@@ -123,6 +123,23 @@ describe('while an app writes', () => {
     expect(await other.call('DBSIZE')).toBe(written);
   });
 
+  test("if that can't be read, it is in one more backup", async () => {
+    const server = await startServer(world);
+    await fill(server, 100_000);
+    await run('backup', 'create', urlOf(server));
+    await server.call('ACL', 'SETUSER', 'ops', 'on', 'nopass', '~*', '+@all', '-dump');
+    const script = "local n = 0 for i = 1, 100000, 50 do n = n + redis.call('setnx', 'cart:' .. i, 'new') end return n";
+    const write = () => server.call('EVAL', script, '0');
+    const restore = restoreTo(urlOf(server, 'ops:x@'));
+    const { status, stdout } = await holdHalfway(restore, await hasKeysBetween(server, 0, 80_000), write);
+    expect([status, stdout]).toEqual([0, expect.stringContaining('All data matches')]);
+    const other = await startServer(world);
+    await run('backup', 'restore', /are\s+in\s+backup\s+(\w+)/.exec(stdout)?.[1] ?? '', '--to', urlOf(other), '--yes');
+    const count =
+      "local n = 0 for i = 1, 100000, 50 do if redis.call('get', 'cart:' .. i) == 'new' then n = n + 1 end end return n";
+    expect(await other.call('EVAL', count, '0')).toBeGreaterThan(0);
+  });
+
   test("what it writes to a key that can't be compared is in a backup after --overwrite", async () => {
     const server = await startServer(world);
     await server.call('RPUSH', 'log', '-1');
@@ -297,4 +314,16 @@ test('the undo of a restore that was cut off before it deleted anything leaves t
   await server.call('SET', 'new', '1');
   await run('undo', '--yes');
   expect(await server.call('DBSIZE')).toBe(11);
+});
+
+test.each([
+  ['restore', '-restore -multi', (url: string) => restoreTo(url)],
+  ['type', '-type', (url: string) => ['keys', 'delete', 'cart:*', url, '--yes']],
+])('a user without +%s changes nothing, and gets the command that adds it', async (right, rules, words) => {
+  const server = await startServer(world);
+  await fill(server, 10);
+  await run('backup', 'create', urlOf(server));
+  await server.call('ACL', 'SETUSER', 'ops', 'on', 'nopass', '~*', '+@all', ...rules.split(' '));
+  expect(await run(...words(urlOf(server, 'ops:x@')))).toEqual(ends(3, `ACL SETUSER ops +${right}`));
+  expect(await server.call('DBSIZE')).toBe(10);
 });

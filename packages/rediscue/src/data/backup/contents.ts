@@ -45,15 +45,18 @@ export const nearlyEmpty = 1 / 10;
 /**
  * Whether data may have been lost between two backups: the server is nearly empty, or a database has lost much of its
  * keys without a TTL. Each database counts alone, because after a FLUSHDB a large cache in another one hides the loss.
+ * `left`: the share of its keys at which a large database counts.
  */
-export const isMarkedDrop = (before: Contents, after: Contents): boolean =>
+export const isMarkedDrop = (before: Contents, after: Contents, left = 1 / 2): boolean =>
   !canReplace(after, before, nearlyEmpty) ||
   (!after.isUncounted &&
-    [...(before.permanent ?? [])].some(([database, keys]) => isMuchLess(after.permanent?.get(database) ?? 0, keys)));
+    [...(before.permanent ?? [])].some(([database, keys]) =>
+      isMuchLess(after.permanent?.get(database) ?? 0, keys, left),
+    ));
 
 /** A few keys in a database of their own are locks or the bindings of a queue, and come and go. */
-const isMuchLess = (left: number, had: number): boolean =>
-  (had >= 100 && left <= had / 2) || (had >= 10 && left <= had / 4);
+const isMuchLess = (has: number, had: number, left: number): boolean =>
+  (had >= 100 && has <= had * left) || (had >= 10 && has <= had / 4);
 
 /** All parts of a backup together: keys, bytes in the store, bytes as the servers sent them. */
 export function total({ shards }: Manifest): { keys: number; stored: number; source: number } {

@@ -55,6 +55,15 @@ interface NoSuchDatabase {
   isCluster?: boolean;
 }
 
+function noSuchDatabaseHint({ reply, isCluster }: NoSuchDatabase): string {
+  if (replyClass(reply) === 'no-right') return 'Nothing was changed.';
+  return isCluster
+    ? 'Nothing was changed. To restore only database 0, start the cluster, and use --to with --db 0. To get all ' +
+        "databases, restore to a server that isn't a cluster node."
+    : 'Nothing was changed. Raise `databases` if the server has that setting, and restart it. To restore only ' +
+        'some databases, use --to with --db.';
+}
+
 interface Ambiguous {
   text: string;
   /** The newest first. */
@@ -85,12 +94,18 @@ interface NotTaken {
   isPartial?: boolean;
 }
 
-function notTakenHint({ isTooLong, isPartial }: NotTaken): string {
+function notTakenHint({ reply, isTooLong, isPartial }: NotTaken): string {
+  if (replyClass(reply) === 'no-right') return 'Nothing was changed.';
   if (isTooLong) return 'Nothing was changed. Raise `proto-max-bulk-len` with CONFIG SET, or restore with --dir.';
   return isPartial
     ? "Nothing was changed. Use a server like the backup's. To restore the rest anyway, run `rediscue backup " +
         "restore` without --no-backup, or add --keys '*' to keep the current data."
     : "Nothing was changed. Use a server that takes writes and is like the backup's.";
+}
+
+interface NotPrimary {
+  server: string;
+  primary?: string | undefined;
 }
 
 interface OpenSlot {
@@ -363,12 +378,7 @@ export const backupErrors = defineErrors({
     exit: 3,
     when: "The server doesn't have the database of these keys, or the user isn't allowed to select it.",
     say: ({ server, database, reply }: NoSuchDatabase) => `can't use database ${database} of ${server}: ${reply}`,
-    hint: ({ isCluster }: NoSuchDatabase) =>
-      isCluster
-        ? 'Nothing was changed. To restore only database 0, start the cluster, and use --to with --db 0. To get all ' +
-          "databases, restore to a server that isn't a cluster node."
-        : 'Nothing was changed. Raise `databases` if the server has that setting, and restart it. To restore only ' +
-          'some databases, use --to with --db.',
+    hint: noSuchDatabaseHint,
   },
   notRestored: {
     code: 'backup/not-restored',
@@ -385,8 +395,8 @@ export const backupErrors = defineErrors({
     code: 'backup/replica-not-writable',
     exit: 2,
     when: "Replicas can't be written to.",
-    say: ({ server }: { server: string }) => `${server} is a replica`,
-    hint: 'Use the URL of its primary.',
+    say: ({ server }: NotPrimary) => `${server} is a replica`,
+    hint: ({ primary }: NotPrimary) => `Use the URL of its primary${primary ? `, which it knows as ${primary}` : ''}.`,
   },
   notWritten: {
     code: 'backup/not-written',

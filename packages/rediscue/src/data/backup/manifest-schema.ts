@@ -46,7 +46,7 @@ export type Shard = z.infer<typeof Shard>;
 
 /** A file that is saved in addition to the data. */
 const Extra = StoredFile.extend({
-  what: z.enum(['acl', 'configuration', 'sentinel']),
+  what: z.enum(['acl', 'configuration', 'sentinel', 'indexes']),
   /** The part of the backup that it belongs to, counted from 0; null for what is of all of them. */
   shard: count.nullable(),
 });

@@ -18,7 +18,7 @@ import { findSources, type SourceGroup } from './sources/find.ts';
 type Info = ReadonlyMap<string, string>;
 
 /** The disk of a server on this machine. The server refuses all writes once it can't save there. */
-interface ServerDisk {
+export interface ServerDisk {
   folder: string;
   snapshot: string;
   device: number;

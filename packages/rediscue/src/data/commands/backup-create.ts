@@ -19,6 +19,7 @@ import { findSources } from '../backup/sources/find.ts';
 import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
 import { storeErrors } from '../backup/stores/errors.ts';
 import { isUnknownServer } from '../backup/unknown-server.ts';
+import { explainRights } from '../group/missing-right.ts';
 
 export interface CreateRequest extends EncryptionKeys, Progress, Questions<GoneFolder> {
   /** A URL, or a name of rediscue.yaml. Default: the Redis that the project uses. */
@@ -75,7 +76,7 @@ export async function backUp(request: CreateRequest, context: Context): Promise<
     create().catch(async (error: unknown) => {
       if (!(await isUnknownServer(target, store, signal).catch(() => false)))
         await recordFailure(store, error, signal, originOf(target));
-      throw error;
+      return explainRights(target)(error);
     }),
   );
   await rememberFolder(store.address, manifest.id, context).catch(() => undefined);

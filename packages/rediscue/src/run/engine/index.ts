@@ -3,6 +3,7 @@ import { errors, isRediscueError } from '../../common/errors/errors.ts';
 import { backupErrors } from '../../data/backup/errors.ts';
 import { gapErrors } from '../../data/backup/gap/errors.ts';
 import { sourceErrors } from '../../data/backup/sources/errors.ts';
+import { refusedCommandIn } from '../../data/group/missing-right.ts';
 import { runErrors } from '../contract/errors.ts';
 import { compareStart, keepingData, undoingStart } from '../guard/around-start/index.ts';
 import { checkAhead, checkUndo, stepsToUndo } from '../guard/before.ts';
@@ -294,30 +295,27 @@ class StepFailed extends Error {
   }
 }
 
-/** It would do harm, now and later, or a person has to repair a file first. */
+/** It would do harm, now and later, or a person has to repair a file or give a right first. */
 const refusals: readonly string[] = [
-  runErrors.table.notPossible.code,
-  runErrors.table.notWritten.code,
-  errors.table.notFixed.code,
-];
-const isRefusal = (error: unknown): boolean =>
-  error instanceof NotCopied || (isRediscueError(error) && refusals.includes(error.code));
-
-/** These happen again until the user does what their hint says. */
-const withWayOn: readonly string[] = [
-  runErrors.table.refused,
+  runErrors.table.notPossible,
+  runErrors.table.notWritten,
+  errors.table.notFixed,
   sourceErrors.table.needsInfo,
+  sourceErrors.table.indexesAtRisk,
   gapErrors.table.unsaved,
   gapErrors.table.noWayBack,
   backupErrors.table.newerData,
   backupErrors.table.noDiskSpace,
   backupErrors.table.serverEmpty,
 ].map(({ code }) => code);
+const isRefusal = (error: unknown): boolean =>
+  error instanceof NotCopied || (isRediscueError(error) && refusals.includes(error.code));
 
 /** A step that refuses would do so again, so to continue the run can't be the only advice. */
 function wayOn(error: unknown): string {
   if (!isRediscueError(error) || error.hint === null) return '';
-  if (!isRefusal(error) && !withWayOn.includes(error.code)) return '';
+  const lacksRight = error.code === runErrors.table.refused.code || refusedCommandIn(error.message) !== undefined;
+  if (!isRefusal(error) && !lacksRight) return '';
   return error.hint
     .split('\n')
     .map((line) => `. ${line.replace(/\.$/, '')}`)

@@ -1,5 +1,5 @@
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
-import { inspectServers, type KeysReport, paces, toReport } from '../../data/keys/index.ts';
+import { inspectServers, type KeysReport, keysErrors, paces, toReport } from '../../data/keys/index.ts';
 import { holdersOf } from '../../data/keys/live/holders.ts';
 import { inBackground } from '../../data/keys/live/in-background.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -20,6 +20,9 @@ export async function matchingKeys(
   const holders = await holdersOf(target, true, signal);
   const options = { pace: paces.careful, match: pattern, database, signal, onProgress };
   const inspection = await inBackground(() => inspectServers(holders, options));
+  // Otherwise, "no keys" would be the answer.
+  if (inspection.refusal !== undefined && inspection.keyspace.keys === 0)
+    throw keysErrors.refused({ server: target.fact.name, reply: inspection.refusal });
   const name = `database ${database} of ${target.fact.name}`;
   return toReport({
     ...inspection,

@@ -4,7 +4,7 @@ import type { RestoredData } from '../../data/backup/restore/to-server.ts';
 
 /** What a restore reports, with what it did about the writes of programs. */
 export interface RestoredWhole extends RestoredData {
-  /** Files with values that programs wrote during the restore, and that it replaced. */
+  /** Files and backups with values that programs wrote during the restore, and that it replaced. */
   savedWrites?: string[];
   /** So many such values couldn't be saved, and so weren't replaced. */
   leftWrites?: number;

@@ -37,9 +37,16 @@ async function saveData(
   tools.progress(`Saving the current data of ${name}`);
   const store = await openStore(source.store, tools.environment, tools.project);
   const keys = source.isEncrypted ? keysOf(source) : null;
-  const gap = await Gap.open({ ...tools, replaces });
+  const gap = await Gap.open({ ...tools, replaces, isForUndo });
   tools.atEnd(() => gap[Symbol.asyncDispose]());
-  const id = await saveCurrentData({ ...tools, safety, store, keys, gap, isForUndo });
+  const id = await saveCurrentData({
+    ...tools,
+    safety,
+    store,
+    keys,
+    gap,
+    isForUndo: isForUndo && !tools.acceptsDataLoss,
+  });
   openGaps.set(id, gap);
   tools.atEnd(async () => void openGaps.delete(id));
   return id;
@@ -49,7 +56,7 @@ async function saveData(
 export async function saveForUndo(place: CopyPlace, replaces: GapState['replaces'], tools: Tools): Promise<string> {
   const { target, signal, acceptsDataLoss } = tools;
   if (!acceptsDataLoss) await assertNoneLost(target, await findSources(target, signal), signal);
-  return saveData(place, replaces, tools, !acceptsDataLoss);
+  return saveData(place, replaces, tools, true);
 }
 
 /** Null if another process has made that copy. */

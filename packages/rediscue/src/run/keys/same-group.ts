@@ -4,6 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { joinAnswers } from '../../common/values/answer.ts';
 import { confirmAtStart, confirmLeads, findSuccessor, type Lead, noteLeads } from '../../data/group/lead.ts';
+import { explainRights } from '../../data/group/missing-right.ts';
 import { ConnectionLost } from '../../redis/index.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -39,7 +40,7 @@ export async function writeToGroup<Result>(
   const result = await work().catch(async (error: unknown) => {
     if (signal.aborted || !(isRediscueError(error) || error instanceof ConnectionLost)) throw error;
     const answer = await confirmLeads(leads, target, signal);
-    if (answer.is !== 'no' || answer.successor === undefined) throw error;
+    if (answer.is !== 'no' || answer.successor === undefined) return explainRights(target)(error);
     throw runErrors.primaryChanged({ why: `${answer.why}`, run, failure: error.message }, { cause: error });
   });
   const answer = joinAnswers([await confirmLeads(leads, target, signal), atStart]);

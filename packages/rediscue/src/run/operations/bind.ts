@@ -1,3 +1,4 @@
+import { explainRights } from '../../data/group/missing-right.ts';
 import { runErrors } from '../contract/errors.ts';
 import { followPrimary, writeInRun } from '../keys/same-group.ts';
 import type {
@@ -63,7 +64,10 @@ export function bind(operation: Operation, tools: Tools): BoundOperation {
     isAlone: behaviour.isAlone === true,
     foresee: async (way) => (await behaviour.foresee?.(input, await current(), way)) ?? [],
     objection: async () => (await behaviour.objection?.(input, tools)) ?? null,
-    save: async () => (save === undefined ? null : save(input, tools)),
+    save: async () => {
+      const saving = save?.(input, tools) ?? null;
+      return behaviour.writesKeys && saving ? saving.catch(explainRights(tools.target)) : saving;
+    },
     do: (saved, isResumed) => change((own) => behaviour.do(input, own, saved, isResumed)),
     check: async (saved) => {
       if (check !== undefined) return check(input, tools, saved);

@@ -4,6 +4,7 @@ import { z } from 'zod';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import { readDefinitions } from '../../data/backup/indexes/definitions.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { settleLossOf } from '../../data/backup/restore/settle-loss.ts';
@@ -13,9 +14,9 @@ import {
   type RestoreToServerRequest,
   restoreToServer,
 } from '../../data/backup/restore/to-server.ts';
-import { deletedIndexLines, indexesText, readIndexes } from '../../data/backup/search-indexes.ts';
 import { assertDiskTakes } from '../../data/backup/server-disk.ts';
 import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
+import { onlyIfUnusable } from '../../data/group/unusable.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
 import { parseInfo } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -72,13 +73,6 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     if (way === 'undo' || safety !== null) return { keys: 'own-copy' };
     return isEmpty ? { keys: 'stay' } : { keys: 'on-request', gone: 'the replaced data' };
   },
-  // The plan of the restore names the indexes that it deletes itself.
-  foresee: async ({ name }, { target, signal, acceptsDataLoss }, way) => {
-    const indexes = way === 'do' || acceptsDataLoss ? null : await readIndexes(target, signal);
-    if (!indexes?.length) return [];
-    const why = `the undo empties ${typedTarget(name)}, which has ${indexesText(indexes)}`;
-    return [{ why, unless: 'If you can create indexes again with FT.CREATE, add --accept-data-loss.' }];
-  },
   save: async (input, tools) => {
     if (input.isEmpty) await assertStillEmpty(input.name, tools);
     return { keptAs: input.safety === null ? null : await saveForUndo(input, 'all', tools) };
@@ -90,17 +84,13 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
       ? await saveBeforeResume(input, tools)
       : { copy: saved.keptAs, isEmpty: input.isEmpty, since: [] };
     const keptAs = saved.keptAs && ((await readOldData(tools)) ?? copy ?? saved.keptAs);
-    const { readable, manifest } = opened;
-    const from = { readable, manifest, keptAs, acceptsLosses, isEmpty };
+    const { readable, manifest, extras } = opened;
+    const indexes = await readDefinitions(extras, manifest, tools.signal);
+    const from = { readable, manifest, indexes, keptAs, acceptsLosses, isEmpty };
     const restored = await restore(from, copy, input, tools);
     const has = `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparisonOf(restored)}`;
     return {
-      text: withLines(has, [
-        ...strayLines(restored.strayKeys),
-        ...deletedIndexLines(restored.deletedIndexes),
-        ...collisionLines(restored),
-        ...since,
-      ]),
+      text: withLines(has, [...strayLines(restored.strayKeys), ...collisionLines(restored), ...since]),
       data: { ...restored, replacedKeys: present, keptAs },
       failure: failureOf(restored),
     };
@@ -116,10 +106,16 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     const { since, earlier } = await saveBeforeUndo(input, 'all', tools);
     const { readable, manifest } = await openBackup({ ...source, id: keptAs ?? source.id, isRebuilt: false }, tools);
     const old = keptAs === null ? { ...manifest, shards: [] } : manifest;
-    const restored = await restore({ readable, manifest: old, keptAs, acceptsLosses: true }, since, input, tools);
+    const indexes = keptAs === null ? [] : await readDefinitions(readable, manifest, tools.signal);
+    const restored = await restore(
+      { readable, manifest: old, indexes, keptAs, acceptsLosses: true },
+      since,
+      input,
+      tools,
+    );
     const now = keptAs === null ? 'is empty again' : `has its old ${plural(restored.keys, 'key')} again`;
     const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}${earlier}`;
-    const lacks = [...deletedIndexLines(restored.deletedIndexes), ...(keptAs === null ? [] : notDumpedLines(manifest))];
+    const lacks = keptAs === null ? [] : notDumpedLines(manifest);
     return { text: withLines(text, [...lacks, ...collisionLines(restored)]), failure: failureOf(restored) };
   },
 });
@@ -182,7 +178,7 @@ function undoText(isSaved: boolean, isEmpty: boolean, name: string): string | nu
 
 /** `copy`: the backup that was just made of what is replaced. */
 async function restore(
-  from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'keptAs' | 'acceptsLosses' | 'isEmpty'>,
+  from: Pick<RestoreToServerRequest, 'readable' | 'manifest' | 'indexes' | 'keptAs' | 'acceptsLosses' | 'isEmpty'>,
   copy: string | null,
   input: Input,
   tools: Tools,
@@ -209,11 +205,20 @@ async function restore(
         return `${error.message}. ${error.hint?.replace(/\.$/, '')}`;
       },
     );
+  let lastCopy: string | null = null;
+  const saveAll = async (): Promise<boolean> => {
+    const id = await saveAgain(input, 'some', tools).catch(onlyIfUnusable(signal));
+    if (id !== null && !(await gapAfter(id)?.isLeaking())) lastCopy = id;
+    return lastCopy !== null;
+  };
   await using late = isWaived(input) && copy === null ? null : await openCollisions(tools);
   return await explainInterruption(signal, left, async () => {
     const write = async () => {
       await using _ = await announceIn(input.source, tools);
-      return await restoreToServer({ ...from, target, gap: gapAfter(copy), late, onEmptying, onProgress, signal });
+      const saving = { gap: gapAfter(copy), late, saveAll, acceptsDataLoss, onEmptying };
+      const restored = await restoreToServer({ ...from, ...saving, target, onProgress, signal });
+      await gapAfter(lastCopy)?.drain();
+      return restored;
     };
     const restored = await write().catch(async (error: unknown) => {
       // The error names the safety copy, which has to be whole then.
@@ -222,7 +227,8 @@ async function restore(
     });
     // The data is restored: whatever happens here is no failure of that.
     await Promise.allSettled([settleLossOf(target, signal), settlePartialData(tools)]);
-    const [incompleteCopy, savedWrites] = [await complete(), await collisionFiles(tools)];
+    const incompleteCopy = await complete();
+    const savedWrites = [...(await collisionFiles(tools)), ...(lastCopy === null ? [] : [`backup ${lastCopy}`])];
     return {
       ...restored,
       ...(savedWrites.length > 0 && { savedWrites }),

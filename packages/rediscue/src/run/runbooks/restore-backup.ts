@@ -22,7 +22,6 @@ import { shortageOf } from '../../data/backup/restore/shortage.ts';
 import { shardsOf, wholeClusterLines } from '../../data/backup/restore/slot-coverage.ts';
 import { assertWritable } from '../../data/backup/restore/to-server.ts';
 import { scratchOf } from '../../data/backup/scratch.ts';
-import { indexWarning, readIndexes } from '../../data/backup/search-indexes.ts';
 import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { missingHint, storeErrors } from '../../data/backup/stores/errors.ts';
@@ -109,7 +108,6 @@ async function toServer(situation: Situation, source: BackupSource, keys: number
     ],
     notes: [
       ...wholeClusterLines(shardsOf(await findSources(target, tools.signal))),
-      ...indexWarning(wholeTarget(target), await readIndexes(target, tools.signal)),
       ...(await leftBehindLines(target, backup, Boolean(source.point))),
       ...situation.view.entries.flatMap((at) => volumeNote(at, at.config('dir'))),
       'Stop your apps first. They would see half the data, and their writes would mix with the restore.',

@@ -169,6 +169,8 @@ export class Group {
   async restart(): Promise<void> {
     const before = this.#countFailovers();
     await this.awaitReplicas();
+    // Its real replicas have all. It would wait ten seconds for a command that follows it, and that the checker holds.
+    await this.send(this.first, 'CONFIG', 'SET', 'shutdown-timeout', '0');
     await this.first.stop();
     await this.startAgain(this.first);
     await this.awaitReplicas();

@@ -20,7 +20,7 @@ const required: Readonly<Record<Job, string>> = {
   archive: backup,
   'whole restore': `${backup} +flushall +select +restore +function ~*`,
   'restore of keys': `${backup} +select +restore +exists +type +dump +pttl +del +unlink +eval +memory|usage ~*`,
-  delete: `${readKeys} +unlink +dump +restore`,
+  delete: `${readKeys} +unlink +dump +eval +restore`,
   // SET is in the file.
   load: `${readKeys} +restore +set`,
 };

@@ -42,6 +42,8 @@ export interface Follow {
   isWanted(connection: Connection): Promise<boolean>;
   /** Takes over the connection, once the snapshot was read. */
   keep(replica: Replica): void;
+  /** The server sends no stream. */
+  noteScan?(why: string): void;
 }
 
 /** Asks one group of servers for its snapshot. */
@@ -55,6 +57,7 @@ export async function openShard(group: SourceGroup, target: Target, signal: Abor
   };
   // A restore is needed most where the server's disk is full.
   const opened = await openSnapshot(group, target, signal, { greeting, mayScanInstead: follow !== undefined });
+  if (opened.whyScanned !== undefined) follow?.noteScan?.(opened.whyScanned);
   return { ...opened, usedBytes, slots: group.slots, follow: isFollowed ? follow : undefined };
 }
 

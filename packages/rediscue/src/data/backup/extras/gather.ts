@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
+import { jsonText } from '../../../common/values/json.ts';
 import { type OpenedServer, openAny, openServer } from '../../../diagnose/sources/probes/open-server.ts';
 import { withoutArguments } from '../../../redis/errors/reply.ts';
 import {
@@ -12,6 +13,8 @@ import {
   text,
 } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import type { IndexDefinition } from '../indexes/create-command.ts';
+import { createCommandOf } from '../indexes/create-command.ts';
 import type { Extra } from '../manifest.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { configurationText } from './configuration.ts';
@@ -80,8 +83,9 @@ export async function gatherExtras(
     const endpoint = candidates.at(-1)?.endpoint;
     if (endpoint === undefined) continue;
     const server = endpoint.subject;
+    const open = () => openServer(endpoint, target, signal);
     const [users, settings] = await answers(
-      () => openServer(endpoint, target, signal),
+      open,
       [
         ['ACL', 'LIST'],
         ['CONFIG', 'GET', '*'],
@@ -96,6 +100,9 @@ export async function gatherExtras(
       text: configurationText(settings as Reply),
       why: whyNot(settings),
     });
+    // Every shard has all indexes.
+    const indexes = shard === 0 ? await indexesText(open, signal) : null;
+    if (indexes !== null) found.push({ what: 'indexes', shard: null, server, text: indexes, why: '' });
   }
   if (target.fact.kind === 'sentinel') {
     const name = target.fact.primaryName ?? 'mymaster';
@@ -114,6 +121,25 @@ export async function gatherExtras(
   }
   signal.throwIfAborted();
   return found;
+}
+
+/** Null without search indexes, or if the user may not list them. */
+async function indexesText(open: () => Promise<OpenedServer>, signal: AbortSignal): Promise<Buffer | null> {
+  // An unknown command would count as an error of a client.
+  const [known] = await answers(open, [['COMMAND', 'INFO', 'FT._LIST']], signal);
+  if (Array.isArray(known) && known[0] === null) return null;
+  const [listed] = await answers(open, [['FT._LIST']], signal);
+  if (!Array.isArray(listed) || listed.length === 0) return null;
+  const names = listed.map(String);
+  const infos = await answers(
+    open,
+    names.map((name) => ['FT.INFO', name]),
+    signal,
+  );
+  const definitions = names.map(
+    (name, at): IndexDefinition => ({ name, command: createCommandOf(infos[at] as Reply) }),
+  );
+  return Buffer.from(jsonText(definitions));
 }
 
 /** The answer to each command, which may be why there is none. */

@@ -12,6 +12,7 @@ export const extraKinds: Readonly<Record<Extra['what'], { words: string; file: s
   acl: { words: 'users', file: 'users.acl' },
   configuration: { words: 'configuration', file: 'redis.conf' },
   sentinel: { words: 'Sentinel configuration', file: 'sentinel.conf' },
+  indexes: { words: 'definitions of search indexes', file: 'search-indexes.json' },
 };
 
 export interface ExtrasRequest {

@@ -26,9 +26,8 @@ const latest = 'with-last-writes';
 const onStep = (): void => undefined;
 
 /**
- * Replays the recorded writes on their safety copy, in a temporary server. Where the servers were emptied, the copy
- * then has all that they held. Where only some keys were replaced, the undo needs the copy as it is, so the result is
- * another backup. Returns the backup that has the writes; null if there were none. It may be repeated after a crash.
+ * Replays the recorded writes on their safety copy, in a temporary server. Returns the backup that has them; null if
+ * there were none. It may be repeated after a crash.
  */
 export async function completeCopy(files: GapFiles, state: GapState, request: CompleteRequest): Promise<string | null> {
   const { readable, target, findScratch, signal } = request;
@@ -48,7 +47,7 @@ export async function completeCopy(files: GapFiles, state: GapState, request: Co
   if (changed.length === 0) return null;
   const { manifest: before } = await findBackup(store, state.id, signal);
   if (before.shards.some(({ file }) => file.includes(latest))) return before.id;
-  const id = state.replaces === 'all' ? before.id : newId(new Date(), true);
+  const id = state.staysAsItIs ? newId(new Date(), true) : before.id;
   const { program, scratch } = await findScratch();
   const image = imageOf(target, signal);
   const replayShard = async (each: string, shard: Shard, index: number): Promise<Shard> => {

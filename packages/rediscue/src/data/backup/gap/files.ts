@@ -8,6 +8,8 @@ const GapState = z.object({
   id: z.string(),
   /** `all`: the servers are emptied, which ends the gap. `some`: keys are replaced one by one. */
   replaces: z.enum(['all', 'some']),
+  /** The undo of some keys needs the copy as it is, so its writes go into another backup. */
+  staysAsItIs: z.boolean(),
   shards: z.array(
     z.object({
       /** The offset of the snapshot, and so of the file's first byte. Null: nothing was recorded. */

@@ -30,6 +30,7 @@ interface GapRequest {
   /** The run's own. */
   folder: string;
   replaces: GapState['replaces'];
+  isForUndo: boolean;
   acceptsDataLoss: boolean;
   signal: AbortSignal;
 }
@@ -41,6 +42,7 @@ export class Gap implements AsyncDisposable {
   readonly #assertSpace: SpaceGuard | null;
   readonly #writesBefore: number | null;
   readonly #recorders = new Map<number, Recorder>();
+  #whyUnrecorded = 'a recording would count for `min-replicas-to-write`';
   #copy: { manifest: Manifest; state: GapState } | null = null;
 
   private constructor(request: GapRequest, files: GapFiles, assertSpace: SpaceGuard | null, writes: number | null) {
@@ -61,6 +63,9 @@ export class Gap implements AsyncDisposable {
   follow(shard: number): Follow {
     return {
       isWanted: (connection) => isHarmlessToFollow(connection, this.#request.signal),
+      noteScan: (why) => {
+        this.#whyUnrecorded = why;
+      },
       keep: (replica: Replica) => {
         this.#recorders.set(shard, new Recorder(replica, this.#files.streamOf(shard), this.#assertSpace));
       },
@@ -68,12 +73,15 @@ export class Gap implements AsyncDisposable {
   }
 
   async noteCopy(manifest: Manifest): Promise<void> {
-    const { replaces } = this.#request;
+    const { replaces, isForUndo } = this.#request;
     const shards = manifest.shards.map((_, shard) => {
       const from = this.#recorders.get(shard)?.start.offset ?? null;
       return { from, changesFrom: replaces === 'some' ? from : null };
     });
-    this.#copy = { manifest, state: { id: manifest.id, replaces, shards } };
+    this.#copy = {
+      manifest,
+      state: { id: manifest.id, replaces, staysAsItIs: isForUndo && replaces === 'some', shards },
+    };
     await this.#files.write(this.#copy.state);
   }
 
@@ -90,7 +98,7 @@ export class Gap implements AsyncDisposable {
     const why = written.is === 'yes' ? 'programs write to it' : written.why;
     throw gapErrors.unsaved({
       server: target.fact.name,
-      why: `${why}, and replication can't be used`,
+      why: `${why}, and ${this.#whyUnrecorded}`,
       wasRecorded: false,
     });
   }

@@ -20,13 +20,13 @@ const scannedAtOnce = '500';
 /**
  * Removes all keys of a server while it keeps answering. If it were silent, its Sentinels would fail over to a replica
  * that still has everything. Throws `backup/not-cleared`. `first` is sent in one piece with the deletion, so that
- * no other client comes in between.
+ * no other client comes in between. `keepsIndexes`: a flush would delete search indexes, so the keys go one by one.
  */
 export async function clear(
   connection: Connection,
   server: string,
   signal: AbortSignal,
-  first: readonly Command[] = [],
+  { first = [], keepsIndexes = false }: { first?: readonly Command[]; keepsIndexes?: boolean } = {},
 ): Promise<void> {
   const call = (command: Command) => connection.call(command, { timeoutMs: answerMs, signal });
   const must = async (command: Command): Promise<Reply> => {
@@ -39,17 +39,19 @@ export async function clear(
     const replies = await connection.pipeline([...before, [name, 'ASYNC']], { timeoutMs: answerMs, signal });
     return isErrorOf(replies.at(-1), 'bad-request') ? call([name]) : (replies.at(-1) ?? null);
   };
-  const reply = await flush(flushAll, first);
-  if (!(reply instanceof RedisError)) return;
-  if (!isUnknownCommand(reply)) throw backupErrors.notCleared({ server, reply: reply.text });
-  // `rename-command` keeps people from emptying the server by mistake. This isn't one.
+  const isFlushed = (reply: Reply): boolean => {
+    // `rename-command` keeps people from emptying the server by mistake. This isn't one.
+    if (reply instanceof RedisError && !isUnknownCommand(reply))
+      throw backupErrors.notCleared({ server, reply: reply.text });
+    return !(reply instanceof RedisError);
+  };
+  if (keepsIndexes) await connection.pipeline(first, { timeoutMs: answerMs, signal });
+  else if (isFlushed(await flush(flushAll, first))) return;
   const used = await findUsedDatabases((commands) => connection.pipeline(commands, { timeoutMs: answerMs, signal }), 0);
   if (used === null) throw backupErrors.notCleared({ server, reply: "it doesn't say which databases have keys" });
   for (const { database } of used) {
     await must(['SELECT', String(database)]);
-    const flushed = await flush(flushOne);
-    if (!(flushed instanceof RedisError)) continue;
-    if (!isUnknownCommand(flushed)) throw backupErrors.notCleared({ server, reply: flushed.text });
+    if (!keepsIndexes && isFlushed(await flush(flushOne))) continue;
     await removeKeys(must, isUnknownCommand(await call([unlink])) ? remove : unlink);
   }
   await must(['SELECT', '0']);
@@ -58,7 +60,8 @@ export async function clear(
 async function removeKeys(must: (command: Command) => Promise<Reply>, name: string): Promise<void> {
   for (let cursor = ''; cursor !== '0';) {
     const [next, keys] = (await must(['SCAN', cursor || '0', 'COUNT', scannedAtOnce])) as [Buffer, Buffer[]];
-    if (keys.length > 0) await must([name, ...keys]);
+    // A cluster's keys lie in many slots.
+    await Promise.all(keys.map((key) => must([name, key])));
     cursor = String(next);
   }
 }

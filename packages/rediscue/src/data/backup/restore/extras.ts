@@ -39,11 +39,14 @@ export function placesOf(
   own: OwnConfiguration | null,
 ): { extra: Extra; to: string; users: string }[] {
   const folders = foldersOf(manifest, folder);
-  return manifest.extras.map((extra) => {
-    const at = extra.shard === null ? folder : (folders[extra.shard] ?? folder);
-    const users = own?.users ?? join(folders[extra.shard ?? 0] ?? folder, extraKinds.acl.file);
-    return { extra, users, to: extra.what === 'acl' ? users : join(at, extraKinds[extra.what].file) };
-  });
+  // No server reads these from a file.
+  return manifest.extras
+    .filter(({ what }) => what !== 'indexes')
+    .map((extra) => {
+      const at = extra.shard === null ? folder : (folders[extra.shard] ?? folder);
+      const users = own?.users ?? join(folders[extra.shard ?? 0] ?? folder, extraKinds.acl.file);
+      return { extra, users, to: extra.what === 'acl' ? users : join(at, extraKinds[extra.what].file) };
+    });
 }
 
 /**

@@ -76,6 +76,8 @@ function commandsFor({ write: { key, commands }, checksum }: ReadyWrite, method:
 
 /** Replaces keys on one server. A value that the backup lacks is saved first. */
 export class Overwriter {
+  /** The writes that `leavesUncompared` has held back. */
+  readonly left: Overwrite[] = [];
   readonly #onKeys: OnKeys | undefined;
   readonly #pacer: Pacer;
   readonly #server: string;
@@ -110,9 +112,12 @@ export class Overwriter {
   }
 
   #replaceable(all: ReadyWrite[]): ReadyWrite[] {
-    const some = this.#late.leavesUncompared ? all.filter(({ checksum }) => checksum !== null) : all;
-    this.#late.uncompared += all.length - some.length;
-    return some;
+    if (!this.#late.leavesUncompared) return all;
+    for (const { write } of all.filter(({ checksum }) => checksum === null)) {
+      this.left.push(write);
+      this.#late.uncompared += 1;
+    }
+    return all.filter(({ checksum }) => checksum !== null);
   }
 
   async #save(writes: readonly Overwrite[]): Promise<ReadyWrite[]> {

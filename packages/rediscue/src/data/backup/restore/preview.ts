@@ -1,8 +1,8 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
 import { plural } from '../../../common/text/plural.ts';
-import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
+import type { IndexDefinition } from '../indexes/create-command.ts';
 import { findSources } from '../sources/find.ts';
 import type { BackupToRead } from './dumps.ts';
 import { type Loss, lossLines } from './losses.ts';
@@ -10,13 +10,13 @@ import { coverageLines, type SlotCoverage, slotCoverage } from './slot-coverage.
 import { findStrays, type StrayKeys, strayDocument, strayLines } from './stray-keys.ts';
 import { assertAcceptable, openDestination } from './to-server.ts';
 import { planTransfer, type Transfer } from './transfer.ts';
-import { proveAndSample, type Samples } from './trial.ts';
+import { proveAndSample } from './trial.ts';
 import type { Destination } from './write-backup.ts';
 
 /** How a target would get some keys, or all. Changes nothing. Throws `backup/not-taken`. */
 export async function previewTransfer(
   target: Target,
-  request: BackupToRead & { samples: Samples; only?: (key: KeyRecord) => boolean },
+  request: Omit<Parameters<typeof planTransfer>[0], 'servers'>,
 ): Promise<Transfer> {
   const servers: Destination[] = [];
   try {
@@ -45,13 +45,14 @@ interface Situation {
   /** If not, nothing can be tried. */
   takesWrites: boolean;
   acceptsLosses: boolean;
+  indexes: readonly IndexDefinition[];
 }
 
 /** Null for a damaged backup: the restore verifies it, and reports that. Throws where the restore would refuse. */
 export async function previewRestore(
   target: Target,
   backup: BackupToRead,
-  { isFile, takesWrites, acceptsLosses }: Situation,
+  { isFile, takesWrites, acceptsLosses, indexes }: Situation,
 ): Promise<Preview | null> {
   const { readable, manifest, signal } = backup;
   const samples = await proveAndSample(backup).catch((error: unknown) => {
@@ -59,7 +60,7 @@ export async function previewRestore(
     throw error;
   });
   if (samples === null) return null;
-  const transfer = takesWrites ? await previewTransfer(target, { ...backup, samples }) : null;
+  const transfer = takesWrites ? await previewTransfer(target, { ...backup, samples, indexes }) : null;
   assertAcceptable(transfer?.losses ?? [], manifest, target, acceptsLosses);
   return {
     losses: transfer?.losses ?? [],

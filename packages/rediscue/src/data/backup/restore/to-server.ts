@@ -7,8 +7,10 @@ import { tlsOptionsAt } from '../../../redis/target/tls-options.ts';
 import { haveMoved } from '../create/moved-slots.ts';
 import { backupErrors } from '../errors.ts';
 import type { Gap } from '../gap/gap.ts';
+import type { IndexDefinition } from '../indexes/create-command.ts';
+import { createIndexes } from '../indexes/definitions.ts';
+import { mustKeepIndexes } from '../indexes/keep.ts';
 import type { Manifest } from '../manifest.ts';
-import { readIndexes } from '../search-indexes.ts';
 import type { ReadableStore } from '../shard-content.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { settledSources } from '../sources/reshard.ts';
@@ -19,7 +21,7 @@ import type { LateWrites } from './overwriter.ts';
 import { type Proof, proveRestored, readCounts } from './prove-restored.ts';
 import { findStrays, type StrayKeys, strayDocument } from './stray-keys.ts';
 import { loseLibrary, planTransfer, type Transfer } from './transfer.ts';
-import { assertMayReplace, proveAndSample } from './trial.ts';
+import { askOf, assertMayReplace, proveAndSample } from './trial.ts';
 import { type Destination, writeBackup } from './write-backup.ts';
 import { KeyWriter, type Placement } from './writer.ts';
 
@@ -31,6 +33,12 @@ export interface RestoreToServerRequest {
   keptAs: string | null;
   /** Restore the rest if the server can't store everything. Otherwise nothing is changed then. */
   acceptsLosses?: boolean;
+  /** Search indexes of the backup. Those that the servers lack are created. */
+  indexes?: readonly IndexDefinition[];
+  /** The user accepts that the servers' own search indexes go, if they can't be kept. */
+  acceptsDataLoss?: boolean;
+  /** Backs up all data once more, for values that `late` couldn't take. False if that fails. */
+  saveAll?: () => Promise<boolean>;
   /** Has the writes since that backup. */
   gap?: Gap | null;
   /** The servers were seen to be empty. They aren't emptied again, as programs may have written since. */
@@ -52,8 +60,6 @@ export interface RestoredData extends Proof {
   /** The data that the server couldn't store. */
   losses?: Loss[];
   strayKeys?: StrayKeys;
-  /** Search indexes that the servers had before, and have no more. */
-  deletedIndexes?: string[];
 }
 
 const answerMs = 60_000;
@@ -69,6 +75,9 @@ export async function restoreToServer({
   target,
   keptAs,
   acceptsLosses = false,
+  indexes = [],
+  acceptsDataLoss = false,
+  saveAll,
   gap = null,
   isEmpty = false,
   late = null,
@@ -85,10 +94,10 @@ export async function restoreToServer({
     for (const group of groups) destinations.push(await openDestination(group, target, databases, signal));
     onProgress({ step: 'verifying the backup', keys: 0 });
     const backup = { readable, manifest, signal };
-    const planned = { ...backup, servers: destinations, samples: await proveAndSample(backup) };
+    const planned = { ...backup, servers: destinations, indexes, samples: await proveAndSample(backup) };
     let transfer = await planTransfer(planned);
     assertAcceptable(transfer.losses, manifest, target, acceptsLosses);
-    const indexes = (await readIndexes(target, signal)) ?? [];
+    const keepsIndexes = !isEmpty && (await mustKeepIndexes(destinations, target, acceptsDataLoss, signal));
     // Reading the backup takes time, in which a reshard may have begun.
     if (
       groups.some(({ slots }) => slots !== null) &&
@@ -107,7 +116,7 @@ export async function restoreToServer({
       if (late !== null) writer.saveCollisions(late);
       const empty = async (first: readonly Command[]) => {
         if (!isCleared) await onEmptying?.();
-        if (!isEmpty) await clear(connection, target.fact.name, signal, first);
+        if (!isEmpty) await clear(connection, target.fact.name, signal, { first, keepsIndexes });
         isCleared = true;
       };
       await (gap === null ? empty([]) : gap.close(destination, index, empty));
@@ -118,8 +127,14 @@ export async function restoreToServer({
     }
     // Until now, a full cache has evicted its old keys.
     const emptied = await readCounts(destinations, signal);
-    if (transfer.isUntried) transfer = await planTransfer(planned);
+    const mayLackIndexes = !keepsIndexes && indexes.length + planned.samples.searchIndexes > 0;
+    if (transfer.isUntried || mayLackIndexes) transfer = await planTransfer(planned);
     await loadLibraries(destinations, transfer, signal);
+    await createIndexes(
+      transfer.indexes,
+      destinations.map((each) => askOf(each, signal)),
+      transfer.losses,
+    );
     const written = () => destinations.reduce((keys, { writer }) => keys + writer.written, 0);
     const expiries: number[] = [];
     const place = ({ key, db, expiresAt }: KeyRecord): Placement | null => {
@@ -132,6 +147,10 @@ export async function restoreToServer({
     };
     const onWritten = () => onProgress({ step: 'writing', keys: written() });
     await writeBackup({ ...backup, destinations, transfer, place, onProgress: onWritten });
+    if (late?.uncompared && (await saveAll?.())) {
+      for (const { writer } of destinations) await writer.replaceUnsaved();
+      late.uncompared = 0;
+    }
     onProgress({ step: 'comparing', keys: written() });
     const proof = await proveRestored({
       ...backup,
@@ -145,15 +164,12 @@ export async function restoreToServer({
       expiries,
     });
     const { losses } = transfer;
-    const remaining = indexes.length === 0 ? [] : await readIndexes(target, signal);
-    const deletedIndexes = indexes.filter((name) => !remaining?.includes(name));
     const strayKeys = strayDocument(await findStrays(readable, manifest, signal));
     return {
       keys: (await readCurrentData(target, signal)).keys ?? written(),
       expired,
       ...proof,
       ...(losses.length > 0 && { losses }),
-      ...(deletedIndexes.length > 0 && { deletedIndexes }),
       ...(strayKeys !== null && { strayKeys }),
     };
   } catch (error) {
@@ -180,10 +196,13 @@ export async function assertWritable(
     else (await openDestination(group, target, [last], signal)).connection.close();
 }
 
-function primaryOf({ candidates }: SourceGroup, target: Target): Endpoint {
+function primaryOf({ candidates, follows }: SourceGroup, target: Target): Endpoint {
   const primary = candidates.find(({ role }) => role === 'primary');
   if (primary === undefined)
-    throw backupErrors.replicaNotWritable({ server: candidates[0]?.endpoint.subject ?? target.fact.name });
+    throw backupErrors.replicaNotWritable({
+      server: candidates[0]?.endpoint.subject ?? target.fact.name,
+      primary: follows,
+    });
   return primary.endpoint;
 }
 
@@ -237,7 +256,7 @@ export function assertAcceptable(
   { fact }: Target,
   acceptsLosses: boolean,
 ): void {
-  // No server takes search indexes, and they can be made again from the keys.
+  // Search indexes can be made again from the keys.
   if (losses.every(({ what }) => what === 'search-indexes')) return;
   const lost = keysLost(losses);
   const isAllLost = lost > 0 && lost >= shards.reduce((sum, { keys }) => sum + keys, 0);

@@ -1,12 +1,14 @@
 import { printable } from '../../../common/text/printable.ts';
 import type { KeyRecord, ValueType } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
+import type { IndexDefinition } from '../indexes/create-command.ts';
+import { planIndexes } from '../indexes/definitions.ts';
 import { needsOf } from './commands/needs.ts';
 import type { Dialect } from './commands/value.ts';
 import { type BackupToRead, readDumps } from './dumps.ts';
 import { addKey } from './key-names.ts';
 import { type Loss, lossIn } from './losses.ts';
-import { dumpBytesOf, kindOf, type Refusals, type Samples, type TriedServer, trySamples } from './trial.ts';
+import { askOf, dumpBytesOf, kindOf, type Refusals, type Samples, type TriedServer, trySamples } from './trial.ts';
 
 /** How the values of a backup get to a server. */
 export interface Transfer {
@@ -17,6 +19,8 @@ export interface Transfer {
   losesFieldTtls(key: KeyRecord): boolean;
   /** The code of the function libraries that are to be loaded, in latin1. */
   libraries: string[];
+  /** The search indexes that are to be created. */
+  indexes: IndexDefinition[];
   losses: Loss[];
   /** How many keys are written with ordinary commands. */
   rewritten: number;
@@ -27,6 +31,7 @@ export interface Transfer {
 interface TransferRequest extends BackupToRead {
   servers: readonly TriedServer[];
   samples: Samples;
+  indexes?: readonly IndexDefinition[] | undefined;
   /** Which keys are written beside the data that the servers have; absent if that is replaced. */
   only?: (key: KeyRecord) => boolean;
 }
@@ -54,14 +59,15 @@ export async function planTransfer(request: TransferRequest): Promise<Transfer> 
     },
     losesFieldTtls: (key) => noFieldTtls !== undefined && key.type === 'hash' && dumps.has(kindOf(key)),
     libraries: noFunctions === undefined ? [...samples.libraries] : [],
+    indexes: [],
     losses: [],
     rewritten: 0,
     isUntried: refusals.isFull,
   };
   const { losses } = transfer;
   if (noFunctions !== undefined) for (const code of samples.libraries) loseLibrary(losses, code, noFunctions);
-  if (samples.searchIndexes > 0)
-    lossIn(losses, 'search-indexes', 'they are not keys, so create them with FT.CREATE').count = samples.searchIndexes;
+  for (const server of servers.slice(0, 1))
+    transfer.indexes = await planIndexes(request.indexes ?? [], samples.searchIndexes, askOf(server, signal), losses);
   if (dumps.size === 0 && samples.maxElementBytes <= bulkBytes) return transfer;
 
   const tooLong = (bytes: number) =>

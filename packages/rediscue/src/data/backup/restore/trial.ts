@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { restoreCommand } from '../../../common/redis/restore-commands.ts';
 import { mebibyte } from '../../../common/text/bytes.ts';
 import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
-import { type Command, type Connection, parseConfig, RedisError, slotOf } from '../../../redis/index.ts';
+import { type Ask, type Command, type Connection, parseConfig, RedisError, slotOf } from '../../../redis/index.ts';
 import { DumpReader, type KeyRecord, moduleTypeOf, moduleWith, type ValueType } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
 import type { Shard } from '../manifest.ts';
@@ -119,6 +119,11 @@ export interface TriedServer {
   slots: Shard['slots'];
 }
 
+export const askOf =
+  ({ connection }: TriedServer, signal: AbortSignal): Ask =>
+  (commands) =>
+    connection.pipeline(commands, { timeoutMs: answerMs, signal });
+
 /**
  * Tries the samples on the servers before anything is removed for them, without a write: an expired value is read like
  * any other, and not kept. Source: `restoreCommand` of the server. Throws `backup/not-taken` if one takes no writes.
@@ -149,7 +154,8 @@ export async function trySamples(
       const [reply] = await connection.pipeline(trial, options);
       if (!(reply instanceof RedisError)) continue;
       if (reply.code === 'OOM') found.isFull = true;
-      else if (isRefusal(reply)) found.dumps.set(kind, reasonFor(reply, dump));
+      else if (isRefusal(reply) && (reply.code !== 'NOPERM' || (await mayTryCommands(connection, signal))))
+        found.dumps.set(kind, reasonFor(reply, dump));
       else throw backupErrors.notTaken({ server, reply: reply.text });
     }
   }
@@ -184,6 +190,13 @@ export async function assertMayReplace(servers: readonly TriedServer[], signal: 
     if (queued instanceof RedisError && queued.code === 'NOPERM')
       throw backupErrors.notCleared({ server, reply: queued.text });
   }
+}
+
+/** Without a transaction, only a write shows whether the user may run other commands, and that comes too late. */
+async function mayTryCommands(connection: Connection, signal: AbortSignal): Promise<boolean> {
+  const canQueue = await beginTransaction(connection, signal);
+  if (canQueue) await connection.call(['DISCARD'], { timeoutMs: answerMs, signal });
+  return canQueue;
 }
 
 /** Begins a transaction, but only if it can be discarded. */

@@ -187,6 +187,16 @@ export class KeyWriter {
     await this.#settle();
   }
 
+  /** Replaces the values of programs that couldn't be saved one by one. */
+  async replaceUnsaved(): Promise<void> {
+    for (const { db, commands } of this.#collider?.left.splice(0) ?? []) {
+      this.#select(db);
+      this.#commands.push(...commands);
+      if (this.isFull) await this.flush();
+    }
+    await this.finish();
+  }
+
   /** Waits for all replies, and replaces the keys that programs have written first. */
   async #settle(): Promise<void> {
     for (let next = this.#underWay.shift(); next !== undefined; next = this.#underWay.shift()) await next;

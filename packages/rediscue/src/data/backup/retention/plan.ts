@@ -137,6 +137,9 @@ function beforeLateBackups(newestFirst: readonly Candidate[], days: number, now:
   });
 }
 
+/** A needless backup costs only space, so a smaller drop counts here than where a restore has to ask. */
+const leftAfterDrop = 4 / 5;
+
 /**
  * A server that was emptied fills up again, but with other keys. The backup after the loss stays too, because it shows
  * the loss to the next prune.
@@ -144,7 +147,9 @@ function beforeLateBackups(newestFirst: readonly Candidate[], days: number, now:
 function aroundDrops(newestFirst: readonly Candidate[], isRecent: (backup: Candidate) => boolean): Candidate[] {
   return newestFirst.flatMap((after, index) => {
     const before = newestFirst[index + 1];
-    return before && isRecent(after) && isMarkedDrop(before.contents, after.contents) ? [after, before] : [];
+    return before && isRecent(after) && isMarkedDrop(before.contents, after.contents, leftAfterDrop)
+      ? [after, before]
+      : [];
   });
 }
 

@@ -25,4 +25,13 @@ export const sourceErrors = defineErrors({
     say: ({ server, to }: NeedsInfo) => `${server} refuses INFO, which shows ${to}`,
     hint: ({ user }: NeedsInfo) => `Nothing was changed. ${grantText(user, '+info')}`,
   },
+  indexesAtRisk: {
+    code: 'backup/indexes-at-risk',
+    exit: 3,
+    when: "A restore keeps the server's search indexes by deleting its keys one by one, and the user may not do that.",
+    say: ({ server }: Omit<NeedsInfo, 'to'>) => `FLUSHALL would delete the search indexes of ${server}`,
+    hint: ({ user }: Omit<NeedsInfo, 'to'>) =>
+      'Nothing was changed. If you can create them again with FT.CREATE, add --accept-data-loss.\n' +
+      `To keep them, the user has to delete key by key. ${grantText(user, '+scan +unlink')}`,
+  },
 });

@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
+import { printable } from '../../../common/text/printable.ts';
 import { countHelloListeners } from '../../../diagnose/sources/probes/hellos.ts';
 import { openAny } from '../../../diagnose/sources/probes/open-server.ts';
 import { infoNumber, isAbove } from '../../../facts/servers/info.ts';
@@ -47,7 +48,14 @@ export async function findSources(
     const holdsKeys = parseKeyspace(info).length > 0;
     if (info.get('role') === 'slave')
       return [
-        { candidates: [{ endpoint, role: 'replica' }], slots: null, isWatched: false, replicationId: null, holdsKeys },
+        {
+          candidates: [{ endpoint, role: 'replica' }],
+          slots: null,
+          isWatched: await isWatched(connection, signal),
+          replicationId: null,
+          holdsKeys,
+          follows: printable(`${info.get('master_host')}:${info.get('master_port')}`),
+        },
       ];
     const replicas = parseInfoReplicas(info)
       .filter(({ host, state }) => state === 'online' && (!isOwnMachine(host) || isOwnMachine(endpoint.host)))

@@ -4,10 +4,10 @@ import { replyClass } from '../../../redis/errors/reply.ts';
 import { replicationErrors } from '../../../redis/replication/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
+import { indexesText } from '../indexes/list.ts';
 import type { Manifest } from '../manifest.ts';
 import { notDumped } from '../not-dumped.ts';
 import { namesText } from '../restore/key-names.ts';
-import { indexesText } from '../search-indexes.ts';
 import { type AttachedSource, attach } from './attach.ts';
 import type { SourceGroup } from './find.ts';
 import { type ScannedServer, scanServer } from './scan.ts';
@@ -16,6 +16,8 @@ type OpenedSnapshot = (AttachedSource | ScannedServer) &
   Pick<ScannedServer, 'hasExactExpiry' | 'streamRefusal'> & {
     /** Once the snapshot was read: what it lacks because the keys were read one by one. */
     notSaved(): Manifest['notSaved'];
+    /** Why they were, if they were. */
+    whyScanned?: string;
   };
 
 interface SnapshotOptions {
@@ -48,7 +50,7 @@ export async function openSnapshot(
     if (kind === 'unavailable') throw error;
     try {
       const scanned = await scanServer(group, target, signal);
-      return { ...scanned, notSaved: () => lacksOf(scanned, error.message) };
+      return { ...scanned, whyScanned: error.message, notSaved: () => lacksOf(scanned, error.message) };
     } catch (second) {
       // If the server supports replication, that refusal explains the problem best.
       const isRefusedToo = isRediscueError(second) && second.code === backupErrors.table.notScanned.code;
@@ -59,7 +61,9 @@ export async function openSnapshot(
 
 function whyNoIndexes(names: string[] | null): string | null {
   if (names === null) return 'FT._LIST was refused, so the server may have had some';
-  return names.length === 0 ? null : `the server had ${indexesText(names)}, which only FT.CREATE brings back`;
+  return names.length === 0
+    ? null
+    : `the server had ${indexesText(names)}, which only a restore with --to creates again`;
 }
 
 const lacksOf = (

@@ -7,7 +7,7 @@ import { type Ask, ConnectionLost, parseConfig, parseInfo, RedisError } from '..
 import type { Target } from '../../../redis/target/index.ts';
 import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { backupErrors } from '../errors.ts';
-import { diskOf } from '../server-disk.ts';
+import { diskOf, type ServerDisk } from '../server-disk.ts';
 import { askPrimaries, type PrimaryAnswer } from './ask-primaries.ts';
 import { sourceErrors, userOf } from './errors.ts';
 import { type Candidate, groupOf, type SourceGroup } from './source-group.ts';
@@ -118,8 +118,9 @@ export async function objectionToSync(
       const info = parseInfo(reply);
       const disk = await diskOf(info, ask);
       if (isSpare && info?.get('rdb_last_bgsave_status') === 'err') return new Error(`${server} can't save`);
-      const neededBytes = Math.max(disk?.grownBytes ?? 0, isSpare && info ? sumOfReported(info, 'used_memory') : 0);
-      if (disk === null || neededBytes <= disk.freeBytes) break;
+      if (disk === null || info === undefined) break;
+      const neededBytes = isSpare ? sumOfReported(info, 'used_memory') : estimateSnapshot(disk, info);
+      if (neededBytes <= disk.freeBytes) break;
       const blind = byFile.is === 'unknown' && { blindUser: userOf(target) };
       return backupErrors.noDiskSpace({ server, freeBytes: disk.freeBytes, neededBytes, work: 'snapshot', ...blind });
     }
@@ -128,4 +129,13 @@ export async function objectionToSync(
     if (signal.aborted || !(error instanceof ConnectionLost)) throw error;
   }
   return null;
+}
+
+/** An empty snapshot has less. */
+const tellingBytes = 1024;
+
+/** How well the data compresses is only known from an earlier snapshot with much of it. */
+function estimateSnapshot({ lastBytes, grownBytes }: ServerDisk, info: ReadonlyMap<string, string>): number {
+  const isTelling = lastBytes !== null && lastBytes > tellingBytes && grownBytes <= 4 * lastBytes;
+  return isTelling ? grownBytes || lastBytes : sumOfReported(info, 'used_memory_dataset');
 }

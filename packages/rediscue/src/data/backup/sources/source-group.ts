@@ -20,6 +20,8 @@ export interface SourceGroup {
   replicationId: string | null;
   /** The server that was asked about the group holds keys. Sentinels and clusters don't say. */
   holdsKeys?: boolean;
+  /** A replica was named: the address that it has for its primary. */
+  follows?: string;
 }
 
 /** Slots of a cluster that no server can be asked for, and why. */

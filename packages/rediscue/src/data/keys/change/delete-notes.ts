@@ -11,8 +11,7 @@ export function writeNotes({ changing, unguarded }: DeleteResult, waiver: string
     );
   if (unguarded)
     notes.push(
-      `Redis refused scripts and transactions, so a write just before the deletion of ${plural(unguarded, 'key')} ` +
-        'may be missing in the copy',
+      `Redis refused scripts and transactions, so ${plural(unguarded, 'key')} had to be read and deleted in two steps`,
     );
   return notes;
 }

@@ -92,7 +92,7 @@ export async function deleteKeys(
       else count(reply);
     };
     await deleter.delete(keys, onSend, onReply).finally(report);
-    const marks = goneRecords(gone, keys);
+    const marks = Buffer.concat([goneRecords(gone, keys), encodeCommands(deleter.late.splice(0))]);
     if (marks.length > 0) {
       pieceBytes += marks.length;
       await keep(marks);

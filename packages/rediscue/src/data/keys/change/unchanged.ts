@@ -4,6 +4,7 @@ import type { LiveServer } from '../live/server.ts';
 import { weightOf } from '../pace/governor.ts';
 import type { Ask } from '../pace/pacer.ts';
 import { type CopiedKey, dumpOf } from './copies.ts';
+import { restoring } from './restoring.ts';
 
 /** In place of UNLINK's reply: the key differs from its copy, and stays. */
 export const hasChanged = -1;
@@ -52,8 +53,10 @@ type OnReply = (key: Buffer, reply: Reply) => void;
  * compares and deletes in two steps.
  */
 export class UnchangedDeleter {
-  /** Keys that were deleted in two steps. A write between these is lost. */
+  /** Keys that were deleted in two steps. */
   unguarded = 0;
+  /** Commands that bring back those of them that were written between the two, for the caller to take. */
+  readonly late: Command[] = [];
   readonly #server: LiveServer;
   #hasScripts: boolean | undefined;
   readonly #isCluster: boolean;
@@ -132,7 +135,14 @@ export class UnchangedDeleter {
       // A full server queues no command, not even one that frees memory.
       if (error?.code !== 'OOM') return error ?? replies.at(-1) ?? null;
     }
-    const replies = await ask(unlinks);
+    // A server runs what it reads in one piece without another client in between.
+    const all = await ask(copies.flatMap(({ key }) => [...dumpOf(key), ['UNLINK', key]]));
+    const replies = copies.map((copy, index) => {
+      const [leftMs, value, deleted = null] = all.slice(3 * index, 3 * index + 3);
+      if (deleted === 1 && Buffer.isBuffer(value) && objectionTo(copy, leftMs, value) !== null)
+        this.late.push(...restoring(copy.key, value, Number(leftMs), Date.now(), copy.restores.length === 1));
+      return deleted;
+    });
     this.unguarded += replies.filter((reply) => reply === 1).length;
     return replies;
   }

@@ -24,6 +24,8 @@ export interface Inspection {
   /** No key of these servers was left out, by a pattern, a database or a missing right. */
   isWhole: boolean;
   notChecked: { what: string; why: string }[];
+  /** What a server answered for the first key that it lists, but hides. */
+  refusal?: string | undefined;
 }
 
 /** Servers that hold the same keys: the first that can be used is asked. */
@@ -43,6 +45,7 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
     const sample = parts.some(({ keys }) => keys === null) ? undefined : options.sample;
     const notChecked: Inspection['notChecked'] = [];
     let hidden = 0;
+    let refusal: string | undefined;
     for (const { server, database, keys, expires } of parts) {
       await server.select(database);
       // Each part gives as much of the sample as it has of the keys; what is less than one key is left to chance, so
@@ -55,6 +58,7 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
         if (keyspace.keys % 1000 === 0) options.onProgress?.(keyspace.keys, total);
       });
       if (atMost !== undefined) unseen.hidden = Math.round(unseen.hidden * Math.max(1, (keys ?? 0) / atMost));
+      refusal ??= unseen.refusal;
       if (keys !== null) hidden += unseen.hidden;
       notChecked.push(...unseenOf(unseen, `${server.name} database ${database}`));
     }
@@ -64,6 +68,7 @@ export async function inspectServers(groups: readonly Holders[], options: Inspec
       servers: servers.map(({ name, role, version, info }) => ({ name, role, version, info })),
       isWhole: options.match === undefined && parts.length === used.length && hidden === 0,
       notChecked,
+      refusal,
     };
   } finally {
     for (const server of servers) server.close();

@@ -13,6 +13,8 @@ export interface Unseen {
   /** Keys that can't be read, and the first reason that isn't a missing right. */
   hidden: number;
   whyHidden?: string;
+  /** The first refusal of TYPE. */
+  refusal?: string;
   /** The first refusal of PTTL. */
   noTtl?: string;
   /** The first refusal of MEMORY USAGE: sizes are unknown then. */
@@ -52,6 +54,7 @@ export async function scanDatabase(
       const encoding = index % encodingEvery === 0 ? replies[at++] : null;
       if (type instanceof RedisError) {
         unseen.hidden++;
+        unseen.refusal ??= withoutArguments(type.text);
         if (replyClass(type.text) !== 'no-right') unseen.whyHidden ??= withoutArguments(type.text);
       }
       // It was removed or has expired since it was listed.

@@ -16,6 +16,7 @@ export class ExistingKeys {
   #older = new Map<string, FileCommand>();
   #newer = new Map<string, FileCommand>();
   #bytes = 0;
+  #database = '';
   readonly #harmless = new WeakSet<FileCommand>();
   readonly #refused = new WeakSet<FileCommand>();
 
@@ -26,7 +27,7 @@ export class ExistingKeys {
     const isCopy = name === 'RESTORE' && words.some(isReplace);
     // Before Redis 5.0, a copy has a second record, for its expiry.
     if (!isCopy && name !== 'PEXPIREAT') return command;
-    const key = Buffer.from(words[1] ?? '').toString('latin1');
+    const key = `${this.#database} ${Buffer.from(words[1] ?? '').toString('latin1')}`;
     const first = this.#newer.get(key) ?? this.#older.get(key);
     if (first !== undefined) {
       await flush();
@@ -41,10 +42,9 @@ export class ExistingKeys {
     return harmless;
   }
 
-  /** Another database has other keys. */
-  forget(): void {
-    this.#older.clear();
-    this.#newer.clear();
+  /** Another database has other keys. A file may select the same one again between two copies of a key. */
+  select(database: string): void {
+    this.#database = database;
   }
 
   /** Counts a refusal if it only says that the key of a copy exists. That is no error. */

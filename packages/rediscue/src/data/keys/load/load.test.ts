@@ -45,3 +45,20 @@ it('lets a later copy of a key replace its first one, but no key that existed', 
   expect(done).toMatchObject({ failed: 0, left: 1 });
   expect(sent).toEqual(['RESTORE live 0 a', 'RESTORE gone 0 a', 'RESTORE gone 0 b REPLACE']);
 });
+
+it('also if the same database is selected again in between', async () => {
+  const sent: string[] = [];
+  const once: LiveServer['once'] = async (commands: readonly Command[]) => {
+    sent.push(...commands.map((words) => words.join(' ')));
+    return commands.map(() => 'OK');
+  };
+  const lines = ['0 a', '0 b', '1 c'].map((each) => `SELECT ${each[0]}\nRESTORE key 0 ${each[2]} REPLACE\n`);
+  const only = { server: { once } as LiveServer, slots: null };
+  await loadCommands(
+    Readable.from([Buffer.from(lines.join(''))]),
+    [only],
+    new AbortController().signal,
+    () => undefined,
+  );
+  expect(sent.filter((each) => each.endsWith('REPLACE'))).toEqual(['RESTORE key 0 b REPLACE']);
+});

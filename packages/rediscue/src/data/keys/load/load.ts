@@ -216,7 +216,7 @@ export async function loadCommands(
         // It is for every part of a cluster, and what follows a refused one would land in another database.
         await sendBatch();
         const [refusal] = (await Promise.all(parts.map((part) => sendTo(part, [command])))).flat();
-        existing.forget();
+        existing.select(String(command.words[1]));
         isAstray = refusal !== undefined;
         if (refusal !== undefined) fail(refusal);
         continue;

@@ -16,9 +16,10 @@ import { runErrors } from '../../contract/errors.ts';
 import { watchChange } from '../../guard/after.ts';
 import type { Expected } from '../../guard/expected.ts';
 import { evictionFor } from '../../harms/harms.ts';
-import type { Verdict } from '../../harms/verdict.ts';
+import { allOf, type Verdict } from '../../harms/verdict.ts';
 import { readRuns, runsOf } from '../../journal/records.ts';
 import { withPrimaries } from '../../keys/primaries.ts';
+import { writeToGroup } from '../../keys/same-group.ts';
 import { textsOf } from '../../servers/server.ts';
 
 interface LoadRequest extends Progress, Questions<LoadPlan> {
@@ -84,8 +85,11 @@ export async function loadFile(request: LoadRequest, context: Context): Promise<
   const expected: Expected = { addsData: true, evictions: isAccepted, ...(lockout === null && { errors: 'all' }) };
   // A load has no journal, so it doesn't go through the engine and its guard.
   const judge = await watchChange({ target, folder: '', signal }, expected);
-  const loaded = await load(content(), name, target, lockout, request, signal);
-  return { document: { schema: 1, ...loaded, loaded: true }, verdict: await judge() };
+  const { result, unchecked } = await writeToGroup({ target, signal }, () =>
+    load(content(), name, target, lockout, request, signal),
+  );
+  const verdict = allOf(await judge(), { harms: [], notes: unchecked === null ? [] : [unchecked] });
+  return { document: { schema: 1, ...result, loaded: true }, verdict };
 }
 
 /** Null if a server doesn't name them. */

@@ -1,5 +1,6 @@
 import type { Questions } from '../../../common/command/consent.ts';
 import type { Context, Progress } from '../../../common/command/context.ts';
+import { explainRights } from '../../../data/group/missing-right.ts';
 import { grouped, type KeysReport } from '../../../data/keys/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
@@ -32,6 +33,6 @@ export async function matchedBy(
   using _ = progress?.(() => `counting ${pattern}: ${grouped(seen)} keys`);
   const matched = await matchingKeys(pattern, target, context.signal, (keys) => {
     seen = keys;
-  });
+  }).catch(explainRights(target));
   return { target, database: target.fact.database ?? 0, matched };
 }

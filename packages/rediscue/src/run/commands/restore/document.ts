@@ -69,7 +69,7 @@ export type ServerDocument = Head & {
         strayKeys: StrayKeys | null;
         /** The backup of the data that was replaced. */
         keptAs: string | null;
-        /** Files with values that programs wrote during the restore, and that it replaced. */
+        /** Files and backups with values that programs wrote during the restore, and that it replaced. */
         savedWrites: string[];
         /** Why it exits with 1, apart from `losses`. */
         shortfalls: string[];

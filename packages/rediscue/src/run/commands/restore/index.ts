@@ -19,6 +19,7 @@ import { storeAddress } from '../../../data/backup/project-store.ts';
 import { readableStore } from '../../../data/backup/readable-store.ts';
 import { assertOpens, type ReadableStore } from '../../../data/backup/shard-content.ts';
 import { skippedDocument, skippedLines } from '../../../data/backup/skipped-lines.ts';
+import { explainRights } from '../../../data/group/missing-right.ts';
 import { layout } from '../../../stack/layout.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import { locate } from '../../../stack/open-stack.ts';
@@ -44,8 +45,11 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
   const target = 'target' in into ? into.target : null;
   const restore = (source: RestoreSource): Promise<Restore> => {
     if ('folder' in into) return restoreIntoFolder(into.folder, source, request, context);
-    if (keys !== null) return restoreSomeKeys(into, source, keys, request, context);
-    return restoreAllData(into, source, request, context);
+    const restoring =
+      keys === null
+        ? restoreAllData(into, source, request, context)
+        : restoreSomeKeys(into, source, keys, request, context);
+    return restoring.catch(explainRights(into.target));
   };
   const restoreInstead = ({ backup, without }: MeantSource): Promise<Restore> => {
     const rest = { ...(without === 'at' && { pointInTime: null }), ...(without === 'store' && { store: undefined }) };

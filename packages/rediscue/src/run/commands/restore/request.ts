@@ -82,8 +82,6 @@ export interface ServerPlan extends TargetPlan {
   present: number | null;
   isEmpty: boolean;
   isInUse: boolean;
-  /** Those that it has now; null: unknown. */
-  searchIndexes: string[] | null;
   /** Notes for a backup of another server. */
   leftBehind: string[];
   /** These three are null if nobody reads the plan. */

@@ -2,6 +2,8 @@ import type { Context } from '../../../common/command/context.ts';
 import { errors } from '../../../common/errors/errors.ts';
 import { total } from '../../../data/backup/contents.ts';
 import { fullerDocument } from '../../../data/backup/emptied.ts';
+import { readDefinitions } from '../../../data/backup/indexes/definitions.ts';
+import { readIndexes } from '../../../data/backup/indexes/list.ts';
 import { readCurrentData } from '../../../data/backup/restore/current-data.ts';
 import { expiredIn } from '../../../data/backup/restore/expired-keys.ts';
 import { leftBehindLines } from '../../../data/backup/restore/left-behind.ts';
@@ -11,7 +13,6 @@ import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
 import { shortageOf } from '../../../data/backup/restore/shortage.ts';
 import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
-import { indexWarning, readIndexes } from '../../../data/backup/search-indexes.ts';
 import { assertDiskTakes } from '../../../data/backup/server-disk.ts';
 import { mayChangeData } from '../../guard/consent.ts';
 import { refuseShortage } from '../../harms/harms.ts';
@@ -58,7 +59,8 @@ export async function restoreAllData(
   const isKept = !isEmpty && !request.noBackup;
   // Data that isn't saved is only replaced by a whole backup.
   const acceptsLosses = isEmpty || isKept;
-  const situation = { isFile: 'file' in source.about, takesWrites: refused === null, acceptsLosses };
+  const indexes = await readDefinitions(source.extras, manifest, signal);
+  const situation = { isFile: 'file' in source.about, takesWrites: refused === null, acceptsLosses, indexes };
   const preview = isPlanRead ? await previewRestore(target, { readable, manifest, signal }, situation) : null;
   const leftBehind = situation.isFile
     ? []
@@ -73,7 +75,6 @@ export async function restoreAllData(
     present,
     isEmpty,
     isInUse,
-    searchIndexes,
     leftBehind,
     refused,
     expiredKeys,
@@ -98,9 +99,7 @@ export async function restoreAllData(
   if (!(await mayChangeData(plan, change, errors.noConsent({ what: name }), request, context)))
     return { kind, plan, outcome: 'declined' };
   const inUse = isInUse ? [`Warning: programs are writing to ${name}, and will see half the data meanwhile.`] : [];
-  if (request.yes)
-    for (const line of [...shortageLines(name, shortage), ...indexWarning(name, searchIndexes), ...inUse])
-      request.note?.(`${line}\n`);
+  if (request.yes) for (const line of [...shortageLines(name, shortage), ...inUse]) request.note?.(`${line}\n`);
   const operation = restoreServer({
     source: source.inJournal,
     name,

@@ -8,7 +8,6 @@ import type { RefusedWrites } from '../../../../data/backup/restore/refused-writ
 import { shortageLines } from '../../../../data/backup/restore/shortage-lines.ts';
 import { strayLines } from '../../../../data/backup/restore/stray-keys.ts';
 import type { RestoredData } from '../../../../data/backup/restore/to-server.ts';
-import { deletedIndexLines, indexWarning } from '../../../../data/backup/search-indexes.ts';
 import type { Restore } from '../../../../run/commands/restore/index.ts';
 import type {
   FolderPlan,
@@ -119,7 +118,6 @@ function serverPlan(plan: ServerPlan): string {
     ...previewLines(name, preview),
     isKept ? `A verified copy of the current data is saved first, in ${store.address}.` : '',
     isEmpty || isKept ? '' : 'The current data is not saved first: it will be lost.',
-    ...indexWarning(name, plan.searchIndexes),
     ...plan.leftBehind,
     refused === null ? '' : refusedLine(refused),
     ...shortageLines(name, shortage),
@@ -146,7 +144,6 @@ function serverLines(
     ...shortfallsOf(restored).map((why) => `But ${why}.`),
     ...lossLines(name, losses),
     ...strayLines(strayKeys),
-    ...deletedIndexLines(restored.deletedIndexes),
     `The data is from ${title}.`,
     ...leftBehind,
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),

@@ -1,0 +1,66 @@
+import { printable } from '../../../common/text/printable.ts';
+import { isUnknownCommand } from '../../../redis/errors/reply.ts';
+import { type Ask, RedisError } from '../../../redis/index.ts';
+import type { Manifest } from '../manifest.ts';
+import { extraContent } from '../restore/extras.ts';
+import { type Loss, lossIn } from '../restore/losses.ts';
+import type { ReadableStore } from '../shard-content.ts';
+import type { IndexDefinition } from './create-command.ts';
+import { indexesIn } from './list.ts';
+
+/** Empty if the backup has none. */
+export async function readDefinitions(
+  readable: ReadableStore,
+  { extras }: Manifest,
+  signal: AbortSignal,
+): Promise<IndexDefinition[]> {
+  const extra = extras.find(({ what }) => what === 'indexes');
+  return extra === undefined ? [] : JSON.parse(String(await extraContent(readable, extra, signal)));
+}
+
+function loseIndex(losses: Loss[], name: string, why: string): void {
+  const loss = lossIn(losses, 'search-indexes', why);
+  loss.count += 1;
+  loss.names.push(printable(name));
+}
+
+/** Which indexes of a backup can be created on a server. `inSnapshot` counts those with and without a definition. */
+export async function planIndexes(
+  definitions: readonly IndexDefinition[],
+  inSnapshot: number,
+  ask: Ask,
+  losses: Loss[],
+): Promise<IndexDefinition[]> {
+  if (definitions.length === 0 && inSnapshot === 0) return [];
+  const [reply] = await ask([['FT._LIST']]);
+  const present = indexesIn(reply) ?? [];
+  const absent = definitions.filter(({ name }) => !present.includes(printable(name)));
+  const whyNot = ({ command }: IndexDefinition): string | null => {
+    if (isUnknownCommand(reply)) return 'it has no search module';
+    return command === null ? "FT.INFO didn't show all of the definition, so use your own FT.CREATE" : null;
+  };
+  for (const each of absent) {
+    const why = whyNot(each);
+    if (why !== null) loseIndex(losses, each.name, why);
+  }
+  const unnamed = inSnapshot - present.length - absent.length;
+  if (unnamed > 0)
+    lossIn(losses, 'search-indexes', 'the backup lacks their definitions, so use your own FT.CREATE').count = unnamed;
+  return absent.filter((each) => whyNot(each) === null);
+}
+
+/** Before the keys are written, so that they are indexed as they come. One that is refused moves to the losses. */
+export async function createIndexes(
+  definitions: readonly IndexDefinition[],
+  servers: readonly Ask[],
+  losses: Loss[],
+): Promise<void> {
+  for (const { name, command } of definitions)
+    for (const ask of servers) {
+      // A cluster may pass the command on by itself. Nothing else is run, whatever the file says.
+      const [reply] = await ask([['FT.CREATE', ...(command?.slice(1) ?? [])]]);
+      if (!(reply instanceof RedisError) || /already exists/i.test(reply.text)) continue;
+      loseIndex(losses, name, printable(reply.text).slice(0, 200));
+      break;
+    }
+}
