@@ -63,7 +63,8 @@ row_runbook_in_command() {
 row_docker_run() {
   local start='docker run -d --name cache -p 127.0.0.1:6379:6379 -v one:/data redis:8'
   $start --appendonly yes && within 30 replies PONG ping || broken "no Redis"
-  write; apply hz=20; unfinished config apply appendonly=no; says 'create cache again with `--appendonly no`' || wrong "no way on"
+  write; apply hz=20; unfinished config apply appendonly=no --accept-data-loss
+  says 'create cache again with `--appendonly no`' || wrong "no way on"
   write; docker stop cache && docker rm cache && $start --appendonly no; whole "by the advice"
   apply appendonly=yes; write; docker restart cache; whole "by a restart, after exit code 0"
 }

@@ -1,4 +1,5 @@
 import { commandOf } from '../../diagnose/judge/causes/config/server-start.ts';
+import { keyCounts } from '../../diagnose/judge/causes/live/server.ts';
 import { runsOf } from '../journal/records.ts';
 import type { Situation } from '../plan/runbook.ts';
 import { argumentsOf } from '../saving/arguments.ts';
@@ -7,11 +8,15 @@ import { runningStartOf } from '../saving/running-start.ts';
 import { isInGroup, loadsOldLog, losesLog, resultOf } from '../saving/save.ts';
 import type { PlannedServer } from './steps.ts';
 
-/** What a plan says of arguments that override its files. `unsaved`: the notes for which it exits with 1. */
+/**
+ * What a plan says of arguments that override its files. `unsaved`: the notes for which it exits with 1. `loss`: what
+ * the next restart loses only because of this change.
+ */
 export async function overridesOf(
   servers: readonly PlannedServer[],
   situation: Situation,
-): Promise<{ unsaved: string[]; notes: string[] }> {
+): Promise<{ unsaved: string[]; notes: string[]; loss: string | null }> {
+  let caused: string | null = null;
   const [unsaved, notes]: [string[], string[]] = [[], []];
   for (const server of servers) {
     const { subject } = server.at;
@@ -20,11 +25,12 @@ export async function overridesOf(
     const result = resultOf(subject, { hasFile: true, unsaved: found, isManaged });
     if (result.unsaved !== null) unsaved.push(result.unsaved);
     const loss = lossBy(server, found);
+    if (server.after('appendonly') === 'no' && keyCounts(server.at)?.keys !== 0) caused ??= loss;
     // Where keys are at stake, a likely argument counts like a known one.
     if (result.unsaved === null && loss !== null && found.some(({ name }) => name === 'appendonly')) unsaved.push(loss);
     notes.push(...[result.unsaved, result.warning, loss].filter((each) => each !== null));
   }
-  return { unsaved, notes };
+  return { unsaved, notes, loss: caused };
 }
 
 async function argumentsAgainst({ at, settings }: PlannedServer, { tools, project }: Situation): Promise<Unsaved[]> {

@@ -110,7 +110,7 @@ export async function planSettings(situation: Situation, text: string, mayDelete
     (name) => `${name} doesn't answer, and keeps its settings. Run this again when ${when}.`,
   );
   const problems = foreseen(servers, situation);
-  const lost = mayDelete ? null : unsavedKeys(servers);
+  const lost = mayDelete ? null : (unsavedKeys(servers) ?? overrides.loss);
   const words = asked.map(({ name, text: value }) => quoted(`${name}=${value}`)).join(' ');
   return {
     title: `Set ${names} on ${everywhere}`,

@@ -25,6 +25,20 @@ test.each([
   expect(await runCommand(world, ['undo', '--yes'], { folder })).toMatchObject({ status: 0 });
 });
 
+test("--yes doesn't turn off an append-only file that the next start would load", async () => {
+  await using world = new World();
+  const server = await startServer(world, { through: withoutFile, config: { appendonly: 'yes', save: '3600 1' } });
+  await server.call('SET', 'order', 'paid');
+  const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
+  const apply = (...more: string[]) =>
+    runCommand(world, ['config', 'apply', 'appendonly=no', '--yes', ...more], { folder });
+  const wayOn = expect.stringContaining('rediscue config apply appendonly=no --accept-data-loss');
+  expect(await apply()).toMatchObject({ status: 3, stderr: wayOn });
+  expect(String(await server.call('INFO'))).toContain('aof_enabled:1');
+  await apply('--accept-data-loss');
+  expect(String(await server.call('INFO'))).toContain('aof_enabled:0');
+});
+
 test.each([
   ['3600 1', ['save=', 'save=60 1'], [0, 0]],
   ['""', ['save=60 1', 'save=30 1', 'save='], [1, 1, 0]],
