@@ -24,6 +24,10 @@ export function positionIn(info: ReadonlyMap<string, string> | undefined): Posit
     : null;
 }
 
+/** The offset of such a replica says nothing about what its primary has written. */
+export const isUnlinked = (info: ReadonlyMap<string, string> | undefined): boolean =>
+  info?.get('master_link_status') === 'down';
+
 export interface OffsetRequest {
   endpoint: Endpoint;
   target: Target;
@@ -68,7 +72,7 @@ export async function askOffset({
         const position = positionIn(info);
         if (info === undefined) return;
         // After a failover another history has begun, which is followed by another connection.
-        if (position?.replicationId === replicationId) {
+        if (position?.replicationId === replicationId && !isUnlinked(info)) {
           const { offset } = position;
           history.add(offset, askedAt, Date.now());
           // An empty server lists no database. Without the section, the number is unknown.

@@ -15,7 +15,7 @@ interface NotStored {
   store: string;
   unreadBytes?: number;
   disconnectedFrom?: string;
-  silent?: { server: string; since: Date };
+  silent?: { server: string; since: Date; isUnlinked?: boolean };
 }
 
 interface Uncovered {
@@ -40,13 +40,22 @@ export const archiveErrors = defineErrors({
     say: ({ store, unreadBytes, disconnectedFrom, silent }: NotStored) =>
       silent
         ? `${store} may lack the writes after ${zonedTime(silent.since)}: ` +
-          `${silent.server} doesn't answer, and didn't announce a shutdown`
+          (silent.isUnlinked
+            ? `${silent.server} is a replica that has lost its primary`
+            : `${silent.server} doesn't answer, and didn't announce a shutdown`)
         : `can't save the last writes to ${store}` +
           (disconnectedFrom === undefined
             ? ''
             : `: the archive was disconnected from ${disconnectedFrom}, which is running`) +
           (unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`),
     hint: 'Run `rediscue archive` again soon: while the server still has these writes, nothing is lost.',
+  },
+  needsRights: {
+    code: 'archive/needs-rights',
+    exit: 3,
+    when: "The archive's user isn't allowed to replicate.",
+    say: ({ reply }: { reply: string; grant: string }) => `the server refuses replication: ${reply}`,
+    hint: ({ grant }: { reply: string; grant: string }) => grant,
   },
   noReplica: {
     code: 'archive/no-replica',

@@ -14,6 +14,7 @@ import type { ClockWatch, SetBack } from './clock.ts';
 import { CommandNames } from './command-names.ts';
 import { archiveErrors } from './errors.ts';
 import { KeyCounts } from './key-counts.ts';
+import { isReplaced } from './lineage.ts';
 import { OffsetHistory } from './offset-history.ts';
 import { countsFollowers, openStream, type Place } from './open-stream.ts';
 import { catchUp, type StopAccount, type UncheckedReason } from './planned-stop.ts';
@@ -199,8 +200,10 @@ export class Follower {
     const { server } = account;
     const store = this.#options.store.address;
     if (account.is === 'disconnected') throw archiveErrors.notStored({ store, disconnectedFrom: server });
-    if (account.is === 'silent')
-      throw archiveErrors.notStored({ store, silent: { server, since: new Date(this.#heardAt) } });
+    if (account.is !== 'read') {
+      const silent = { server, since: new Date(this.#heardAt), isUnlinked: account.is === 'unlinked' };
+      throw archiveErrors.notStored({ store, silent });
+    }
     const unreadBytes = account.offset - this.#stored;
     if (unreadBytes > 0) throw archiveErrors.notStored({ store, unreadBytes });
     if (account.unchecked !== null) this.#options.onUnchecked(server, account.unchecked, this.#heardAt);
@@ -295,7 +298,7 @@ export class Follower {
     const { timelines } = await listTimelines(store, signal);
     const origin = originOf(target);
     const [newest, ...older] = timelines
-      .filter((timeline) => timeline.target === origin && timeline.slot === slot)
+      .filter((timeline) => timeline.target === origin && timeline.slot === slot && !isReplaced(timeline, timelines))
       .toReversed();
     if (newest === undefined) return;
     const endOf = async (timeline: Timeline, since: number) => {
@@ -324,6 +327,7 @@ export class Follower {
     const group = await this.#watch.findGroup(signal);
     const { primary } = this.#watch;
     const end = this.#received && { timeline: this.#timeline, position: this.#received };
+    const openedAt = Date.now();
     const { replica, source, continues, sourceOffset } = await openStream(group, end, { target, store, signal });
     using _ = replica;
     const isRelayed = source.subject !== primary.subject;
@@ -347,6 +351,7 @@ export class Follower {
     // A restore to a time must not lack what the new primary wrote before we came. It may have a little more.
     if (since !== null && sourceOffset !== null)
       for (const offset of [replica.start.offset, sourceOffset]) this.#history.add(offset, since, since);
+    if (since !== null && sourceOffset !== null && !isRelayed) this.#history.add(sourceOffset, openedAt, openedAt);
     try {
       for await (const chunk of replica.stream()) {
         this.#readySince = null;

@@ -4,13 +4,17 @@ import {
   detectSoon,
   eventually,
   linkUp,
+  patientReplicas,
   patientSentinels,
   type Server,
+  startCluster,
   startReplicated,
   startSentinels,
   World,
 } from '../../../../../testbed/index.ts';
+import { listBackups } from '../backup/catalogue.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
+import { archivedSpan, completenessOf } from './archived-until.ts';
 
 const timeout = 120_000;
 const config = { 'repl-diskless-sync-delay': '0' };
@@ -67,7 +71,12 @@ it("fails at a stop if it can't get the writes of the new primary", { timeout },
   await replica.call('ACL', 'SETUSER', 'default', '-psync', '-sync');
   await failOver();
   await replica.call('SET', 'order', '1');
+  const writtenAt = Date.now();
   await expect(archive.end()).rejects.toMatchObject({ code: 'archive/not-stored' });
+  const [readable, { signal }] = [{ store: archive.store, decrypt: null }, new AbortController()];
+  const { backups } = await listBackups(archive.store, signal);
+  const span = { from: new Date(0), until: new Date((await archivedSpan(readable, backups, signal))?.until ?? 0) };
+  expect(Number((await completenessOf(readable, backups, span, signal)).completeUntil)).toBeLessThanOrEqual(writtenAt);
 });
 
 it.for(ways)('leaves a primary that hangs and is replaced, by %s', { timeout }, async (by) => {
@@ -154,4 +163,70 @@ it('moves to another replica when its own is promoted', { timeout }, async () =>
   expect(await followers(own)).toBe(1);
   await archive.end();
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(own)).contents);
+});
+
+it('fails at a stop if it was given a replica that has lost its primary', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: { config }, replica: { config } });
+  const [replica] = replicas as [Server];
+  await primary.call('SET', 'first', '1');
+  const archive = await startArchive(world, replica.port);
+  await replica.call('REPLICAOF', '127.0.0.1', '1');
+  await primary.call('SET', 'last', '1');
+  await expect(archive.end()).rejects.toMatchObject({ code: 'archive/not-stored' });
+});
+
+it("asks for no snapshot of its own when the server has lost the archive's place", { timeout }, async () => {
+  await using world = new World();
+  const { primary } = await startReplicated(world, {
+    primary: { config: { ...config, 'repl-backlog-size': '16384' } },
+  });
+  await primary.call('SET', 'first', '1');
+  await (await startArchive(world, primary.port)).end();
+  const client = await primary.client();
+  const end = Number(await client.info('master_repl_offset'));
+  // The server keeps what its replica hasn't read yet, and trims only when it writes.
+  await eventually('the place is gone', async () => {
+    await client.call('SET', 'large', 'x'.repeat(20_000));
+    return Number(await client.info('repl_backlog_first_byte_offset')) > end + 1;
+  });
+  await primary.call('CONFIG', 'RESETSTAT');
+  const archive = await startArchive(world, primary.port);
+  expect(following(archive)).toMatchObject([{ isContinued: false }]);
+  expect(String(await primary.call('INFO', 'stats'))).toContain('sync_partial_err:0');
+  await archive.end();
+});
+
+it('leaves a cluster node that hangs and is replaced, although its URL names only that node', { timeout }, async () => {
+  await using world = new World();
+  const { nodes } = await startCluster(world, { primaries: 3, replicas: 1, config: { ...config, ...patientReplicas } });
+  const [primary] = nodes as [Server];
+  const infos = await Promise.all(nodes.map(infoOf));
+  const replica = nodes.find((_, index) => infos[index]?.includes(`master_port:${primary.port}\r`)) as Server;
+  await linkUp(replica);
+  await eventually('the replica is listed', async () =>
+    String(await primary.call('CLUSTER', 'SLOTS')).includes(`,${replica.port},`),
+  );
+  const archive = await startArchive(world, primary.port);
+  await archive.seen('backup');
+  primary.child?.kill('SIGSTOP');
+  try {
+    await replica.call('CLUSTER', 'FAILOVER', 'TAKEOVER');
+    const isFollowed = () => following(archive).some(({ server }) => server.endsWith(`:${replica.port}`));
+    await eventually('the archive follows', isFollowed, { withinMs: 20_000 });
+    await archive.end();
+  } finally {
+    primary.child?.kill('SIGCONT');
+  }
+});
+
+it('names the rights that its user lacks', async () => {
+  await using world = new World();
+  const { primary } = await startReplicated(world, { primary: { config } });
+  await primary.call('SET', 'first', '1');
+  await primary.call('ACL', 'SETUSER', 'narrow', 'on', '>secret', '+ping', '+info', '+psync');
+  await expect(startArchive(world, `redis://narrow:secret@127.0.0.1:${primary.port}`)).rejects.toMatchObject({
+    code: 'archive/needs-rights',
+    hint: expect.stringContaining('ACL SETUSER narrow +ping +info +replconf +psync'),
+  });
 });

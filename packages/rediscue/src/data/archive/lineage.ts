@@ -33,6 +33,17 @@ export const spanOf = (
     ({ timeline, until }) => timeline.replicationId === replicationId && offset >= timeline.offset && offset <= until,
   );
 
+/**
+ * Whether a later timeline follows a server that was promoted from this one's history. The former primary may have gone
+ * on for longer, so the times of their ends don't show which one counts.
+ */
+export function isReplaced({ id, replicationId }: Timeline, timelines: readonly Timeline[]): boolean {
+  const same = new Set(timelines.flatMap((each) => (each.replicationId === replicationId ? each.id : [])));
+  return timelines.some(
+    (next) => next.id > id && next.replicationId !== replicationId && same.has(next.continues ?? ''),
+  );
+}
+
 /** The shard of a backup that a lineage continues from. */
 export const shardOn = ({ shards }: Manifest, spans: readonly Span[]): Shard | undefined =>
   shards.find((shard) => spanOf(shard, spans) !== undefined);

@@ -1,8 +1,11 @@
-import { infoNumber } from '../../facts/servers/info.ts';
+import { detailOf } from '../../common/errors/errors.ts';
+import { infoNumber, isAbove } from '../../facts/servers/info.ts';
 import { parseInfo } from '../../redis/index.ts';
+import { replicationErrors } from '../../redis/replication/errors.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { attach, readInfo } from '../backup/sources/attach.ts';
+import { grantText, userOf } from '../backup/sources/errors.ts';
 import type { Candidate, SourceGroup } from '../backup/sources/find.ts';
 import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
@@ -59,18 +62,41 @@ export async function openStream(
         throw archiveErrors.noReplica({ server: primary.subject, replicas: group.candidates.length - 1 });
       sourceOffset = positionIn(info)?.offset ?? null;
       return greet(info);
+    }).catch((error: unknown) => {
+      throw withWayOn(error, target);
     });
   const first = await open(async (info) => {
     const position = positionIn(info);
     // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.
     if (position === null && group.slots === null) await assertNoneLost(target, [withoutReplicas(group)], signal);
     continues = end && ((await findFork(end, info, store, signal)) ?? end);
+    // Asking for what the server no longer has would make it write a snapshot, perhaps to a full disk.
+    if (continues !== null && position !== null && !hasWritesSince(continues.position, info)) continues = null;
     return { from: continues?.position ?? position, isContinued: position !== null };
   });
   if (!first.replica.hasSnapshot) return { replica: first.replica, source: first.endpoint, continues, sourceOffset };
   first.replica[Symbol.dispose]();
   const second = await open(async () => ({ from: first.replica.start, isContinued: true }));
   return { replica: second.replica, source: second.endpoint, continues: null, sourceOffset };
+}
+
+function withWayOn(error: unknown, target: Target): unknown {
+  const reply = detailOf(error, replicationErrors.table.refused)?.reply;
+  if (reply === undefined || !reply.startsWith('NOPERM')) return error;
+  return archiveErrors.needsRights(
+    { reply, grant: grantText(userOf(target), '+ping +info +replconf +psync') },
+    { cause: error },
+  );
+}
+
+/** In doubt, the server is asked. */
+function hasWritesSince({ replicationId, offset }: Position, info: Info | undefined): boolean {
+  const isOwn = info?.get('master_replid') === replicationId;
+  if (!isOwn && info?.get('master_replid2') !== replicationId) return false;
+  const next = offset + 1;
+  if (!isOwn && isAbove(next, infoNumber(info, 'second_repl_offset') ?? next)) return false;
+  const isTooOld = isAbove(infoNumber(info, 'repl_backlog_first_byte_offset'), next);
+  return !isTooOld && !isAbove(offset, infoNumber(info, 'master_repl_offset') ?? offset);
 }
 
 /**

@@ -6,7 +6,7 @@ import { openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { parseInfo, RedisError } from '../../redis/index.ts';
 import type { Position } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
-import { positionIn } from './ask-offset.ts';
+import { isUnlinked, positionIn } from './ask-offset.ts';
 
 const askMs = 2000;
 /** From the stop until the last write has to be read. */
@@ -42,9 +42,11 @@ export type StopAccount = { server: string } & (
   | { is: 'disconnected' }
   /** The server doesn't answer, and nothing shows that it has stopped. */
   | { is: 'silent' }
+  /** The server is a replica that has lost its primary. */
+  | { is: 'unlinked' }
 );
 
-type Answer = Position | UncheckedReason;
+type Answer = (Position & { isUnlinked?: boolean }) | UncheckedReason;
 
 /**
  * Reads up to the primary's present offset, and returns what has to be stored for a complete archive. `findPrimary`
@@ -80,6 +82,7 @@ export async function catchUp(
   if (answer === 'no-answer' && !state().isShutDown) return { server, is: 'silent' };
   const isLost = typeof answer === 'string' ? answer === 'no-offset' && !state().isConnected : !isInHistory();
   if (isLost || hasGap()) return { server, is: 'disconnected' };
+  if (typeof answer !== 'string' && answer.isUnlinked) return { server, is: 'unlinked' };
   const offset = isInHistory() ? (wanted?.offset ?? 0) : 0;
   return { server, is: 'read', offset, unchecked: typeof answer === 'string' ? answer : null };
 }
@@ -93,7 +96,9 @@ async function ask(endpoint: Endpoint, target: Target, stop: AbortSignal): Promi
       .call(['INFO', 'replication'], { timeoutMs: askMs, signal })
       .finally(() => connection.close());
     if (reply instanceof RedisError && reply.code === 'BUSY') return 'no-answer';
-    return positionIn(parseInfo(reply)) ?? 'no-offset';
+    const info = parseInfo(reply);
+    const position = positionIn(info);
+    return position === null ? 'no-offset' : { ...position, isUnlinked: isUnlinked(info) };
   } catch (error) {
     return detailOf(error, probeErrors.table.unusable)?.needsCredentials ? 'no-offset' : 'no-answer';
   }

@@ -62,7 +62,9 @@ export class PrimaryWatch {
   }
 
   get #mayFailOver(): boolean {
-    return this.#group.isWatched || this.#group.slots !== null;
+    const { isWatched, slots, candidates } = this.#group;
+    // A replica that was named passes on the stream of whichever primary it has.
+    return (isWatched || slots !== null) && candidates.at(-1)?.role === 'primary';
   }
 
   /** Takes its own of the shards that the target lists, and returns that. */

@@ -5,7 +5,7 @@ import type { ReadableStore } from '../backup/shard-content.ts';
 import { archiveErrors } from './errors.ts';
 import { type LastCommand, lastCommand } from './last-command.ts';
 import { joiningMs, type Limits, listLimits } from './limits.ts';
-import { lineageOf, type Route, type Span, shardOn, spanOf } from './lineage.ts';
+import { isReplaced, lineageOf, type Route, type Span, shardOn, spanOf } from './lineage.ts';
 import { readRenamed } from './renamed-commands.ts';
 import {
   afterJumpFirst,
@@ -200,11 +200,12 @@ const unreadable = ({ file }: Timelines['damaged'][number]) =>
 /** The timelines to which a snapshot leads, the latest first. Where the end counts, that is the one that ends last. */
 async function timelinesFrom(shard: Shard, search: Search): Promise<Timeline[]> {
   const { point, startedBefore, jumps, occurrence, timelines } = search;
-  const found = timelines
-    .filter(
-      (last) => spanOf(shard, lineageOf(timelines, last)) !== undefined && Date.parse(last.startedAt) <= startedBefore,
-    )
-    .filter((last) => occurrenceIn(last, jumps) === occurrence)
+  const meant = timelines.filter(
+    (last) => Date.parse(last.startedAt) <= startedBefore && occurrenceIn(last, jumps) === occurrence,
+  );
+  const found = meant
+    .filter((last) => spanOf(shard, lineageOf(timelines, last)) !== undefined)
+    .filter((last) => !('at' in point && isReplaced(last, meant)))
     .toReversed();
   if (found.length < 2 || 'beforeOffset' in point || ('at' in point && point.at !== 'latest')) return found;
   const ends = found.map(async (timeline) => ({ timeline, at: await endedAt(timeline, search) }));
