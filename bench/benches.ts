@@ -62,6 +62,11 @@ export const benches: Readonly<Record<string, Bench>> = {
     async ({ runs, other }) => (await import('./restart.ts')).restart(runs, other),
     { ...alternating, other: { default: '', about: 'the program of another release, to compare with' } },
   ),
+  restore: bench(
+    'how long writers wait during a restore of a million keys',
+    async ({ runs }) => (await import('./restore.ts')).restore(runs),
+    alternating,
+  ),
   snapshots: bench('reading a snapshot of a million keys', async () => (await import('./snapshots.ts')).snapshots()),
   backup: bench(
     '`backup create` of a million keys',

@@ -1,7 +1,7 @@
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import { Replica } from '../../../redis/replication/index.ts';
-import type { Target } from '../../../redis/target/index.ts';
+import type { Endpoint, Target } from '../../../redis/target/index.ts';
 import { compressed } from '../compression.ts';
 import type { ContentTransform } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
@@ -41,7 +41,7 @@ type OpenedShard = Awaited<ReturnType<typeof openShard>>;
 export interface Follow {
   isWanted(connection: Connection): Promise<boolean>;
   /** Takes over the connection, once the snapshot was read. */
-  keep(replica: Replica): void;
+  keep(replica: Replica, source: Endpoint): void;
   /** The server sends no stream. */
   noteScan?(why: string): void;
 }
@@ -81,7 +81,7 @@ export async function saveShard(
       yield chunk;
     }
     if (follow === undefined || !(replica instanceof Replica)) return;
-    follow.keep(replica);
+    follow.keep(replica, endpoint);
     isKept = true;
   }
   async function* packed() {

@@ -2,7 +2,7 @@ import { isRediscueError } from '../../../common/errors/errors.ts';
 import { type Answer, answerBy, firstKnown, unknown } from '../../../common/values/answer.ts';
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { type Command, type Connection, parseConfig, parseInfo, type Reply, text } from '../../../redis/index.ts';
-import type { Position, Replica } from '../../../redis/replication/index.ts';
+import type { Position } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { onlyIfUnusable } from '../../group/unusable.ts';
 import { total } from '../contents.ts';
@@ -13,6 +13,7 @@ import { countWrites } from '../restore/other-writers.ts';
 import type { TriedServer } from '../restore/trial.ts';
 import { guardSpace, type SpaceGuard } from '../server-disk.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
+import { readInfo } from '../sources/attach.ts';
 import { sourceErrors, userOf } from '../sources/errors.ts';
 import { gapErrors } from './errors.ts';
 import { GapFiles, type GapState } from './files.ts';
@@ -66,8 +67,13 @@ export class Gap implements AsyncDisposable {
       noteScan: (why) => {
         this.#whyUnrecorded = why;
       },
-      keep: (replica: Replica) => {
-        this.#recorders.set(shard, new Recorder(replica, this.#files.streamOf(shard), this.#assertSpace));
+      keep: (replica, endpoint) => {
+        const { target, signal } = this.#request;
+        const recorder = new Recorder(replica, this.#files.streamOf(shard), this.#assertSpace);
+        const isStopping = async () =>
+          (await readInfo(endpoint, target, signal))?.has('shutdown_in_milliseconds') === true;
+        void recorder.allowShutdownIf(isStopping);
+        this.#recorders.set(shard, recorder);
       },
     };
   }

@@ -1,4 +1,5 @@
 import { closeSync, fdatasyncSync, openSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../../common/time/wait.ts';
 import type { Position, Replica } from '../../../redis/replication/index.ts';
 import type { SpaceGuard } from '../server-disk.ts';
@@ -7,6 +8,7 @@ import type { SpaceGuard } from '../server-disk.ts';
 const stalledMs = 10_000;
 /** What a server has sent before it closed the connection arrives within this time. */
 const drainMs = 1000;
+const askMs = 200;
 
 /** Writes all that a server does after its snapshot into a file, as commands. It counts for no client's WAIT. */
 export class Recorder implements AsyncDisposable {
@@ -55,6 +57,17 @@ export class Recorder implements AsyncDisposable {
     this.#isAcknowledging = true;
     this.#replica.acknowledge(this.#offset);
     this.#replica.setServerStopping(true);
+  }
+
+  /**
+   * Does that when somebody else stops the server, which would otherwise refuse writes for ten seconds. A client's WAIT
+   * looks the same in the stream, so `isStopping` has to ask the server.
+   */
+  async allowShutdownIf(isStopping: () => Promise<boolean>): Promise<void> {
+    while (!this.#isEnded && this.#failure === null && !this.#isAcknowledging) {
+      if (this.#replica.isServerStopping && (await isStopping().catch(() => false))) this.allowShutdown();
+      await sleep(askMs, undefined, { ref: false });
+    }
   }
 
   /** For a server that has stopped or become a replica: resolves when the disk has the rest of its stream. */

@@ -606,6 +606,7 @@ const rows = {
     follows: ['lost-replica'],
   },
   'replication/empty-primary-risk': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
+  'replication/replica-evicts': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
 
   'sentinel/primary-down': {
     severity: 'critical',

@@ -123,7 +123,8 @@ export async function restoreSomeKeys(
   const operation = restoreKeysStep({
     source: source.inJournal,
     name,
-    overwrite,
+    // An empty server gets no copy, so what the app writes from now on has to stay.
+    overwrite: isKept || isWaived,
     keys: count - lost,
     found: [...databases],
     patterns,

@@ -213,6 +213,7 @@ import { examples as replicationNeverConfigured } from '../replication/never-con
 import { examples as replicationNoFailover } from '../replication/no-failover.examples.ts';
 import { examples as replicationNotEnoughReplicas } from '../replication/not-enough-replicas.examples.ts';
 import { examples as replicationPinnedByFlag } from '../replication/pinned-by-flag.examples.ts';
+import { examples as replicationReplicaEvicts } from '../replication/replica-evicts.examples.ts';
 import { examples as replicationResyncLoop } from '../replication/resync-loop.examples.ts';
 import { examples as replicationSplitBrain } from '../replication/split-brain.examples.ts';
 import { examples as replicationStaleRefused } from '../replication/stale-refused.examples.ts';
@@ -428,6 +429,7 @@ const byCode: Readonly<Record<string, Examples>> = {
   'replication/unprotected-writes': replicationUnprotectedWrites,
   'replication/no-failover': replicationNoFailover,
   'replication/empty-primary-risk': replicationEmptyPrimaryRisk,
+  'replication/replica-evicts': replicationReplicaEvicts,
   'sentinel/primary-down': sentinelPrimaryDown,
   'sentinel/unknown-primary-name': sentinelUnknownPrimaryName,
   'sentinel/asked-as-redis': sentinelAskedAsRedis,

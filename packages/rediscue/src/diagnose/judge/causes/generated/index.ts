@@ -213,6 +213,7 @@ import replicationNeverConfigured from '../replication/never-configured.ts';
 import replicationNoFailover from '../replication/no-failover.ts';
 import replicationNotEnoughReplicas from '../replication/not-enough-replicas.ts';
 import replicationPinnedByFlag from '../replication/pinned-by-flag.ts';
+import replicationReplicaEvicts from '../replication/replica-evicts.ts';
 import replicationResyncLoop from '../replication/resync-loop.ts';
 import replicationSplitBrain from '../replication/split-brain.ts';
 import replicationStaleRefused from '../replication/stale-refused.ts';
@@ -429,6 +430,7 @@ export const causes: readonly Cause[] = [
   replicationUnprotectedWrites as Cause<Scope>,
   replicationNoFailover as Cause<Scope>,
   replicationEmptyPrimaryRisk as Cause<Scope>,
+  replicationReplicaEvicts as Cause<Scope>,
   sentinelPrimaryDown as Cause<Scope>,
   sentinelUnknownPrimaryName as Cause<Scope>,
   sentinelAskedAsRedis as Cause<Scope>,
