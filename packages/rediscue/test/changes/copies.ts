@@ -35,6 +35,26 @@ export function backupsPromisedIn(printed: string, stage: Stage): string[] {
   return names;
 }
 
+/** The safety copy of a restore that was killed, with the writes that it had recorded until its FLUSHALL. */
+export function copiesLeftByKill(stage: Stage): string[] {
+  const files = readdirSync(stage.folder, { recursive: true, encoding: 'utf8' }).map((path) =>
+    join(stage.folder, path),
+  );
+  const [name] = backupsIn(stage, 'redis_incident_backup_');
+  const snapshot = files.find((path) => path.endsWith(`/${name}/data.rdb.zst`));
+  const recording = files.find((path) => path.endsWith('/gap-1-shard-1.resp'));
+  if (name === undefined || snapshot === undefined || !existsSync(join(snapshot, '../manifest.json'))) return [];
+  if (recording === undefined) return [name];
+  const stream = readFileSync(recording);
+  const end = stream.indexOf('*2\r\n$8\r\nflushALL\r\n');
+  const whole = join(stage.world.folder, 'killed.resp');
+  writeFileSync(
+    whole,
+    Buffer.concat([zstdDecompressSync(readFileSync(snapshot)), end < 0 ? stream : stream.subarray(0, end)]),
+  );
+  return [name, whole];
+}
+
 /** No file has the bytes of the snapshot that a person has copied in. */
 export function isCopiedInGone({ copiedIn, world, first }: Stage): boolean {
   if (copiedIn === null) return false;

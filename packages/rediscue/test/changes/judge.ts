@@ -15,7 +15,7 @@ import type { App } from './app.ts';
 import { isAsAsked } from './asked.ts';
 import { keysNotAsAsked, ttlsNotAsAsked } from './asked-keys.ts';
 import { within } from './connect.ts';
-import { backupsIn, backupsPromisedIn, copiesNamedIn, isCopiedInGone, openCopy } from './copies.ts';
+import { backupsIn, backupsPromisedIn, copiesLeftByKill, copiesNamedIn, isCopiedInGone, openCopy } from './copies.ts';
 import {
   type Difference,
   dataDifferences,
@@ -125,7 +125,8 @@ export class Judge {
     // A step may change a setting for as long as it takes.
     this.#admitsArguments = /any\s+other\s+arguments\s+that\s+it\s+had/i.test(printed);
     const lasting = differences.filter((each) => (each.port === null || status !== null) && !this.#diedWithIt(each));
-    const evidence = await this.#evidence(printed, status === 0 ? backupsPromisedIn(printed, this.#stage) : []);
+    const promised = status === 0 ? backupsPromisedIn(printed, this.#stage) : [];
+    const evidence = await this.#evidence(printed, status === null ? copiesLeftByKill(this.#stage) : promised);
     const asked = `${this.#scene.command} ${this.#scene.asked ?? ''}`;
     this.#report('the change', unannouncedByChange(lasting, printed, { ...evidence, asked }));
     for (const line of summaryOf(missingInCopies(lasting, evidence)))

@@ -157,7 +157,7 @@ test("after a continued restore, the undo goes back before the app's writes to r
   expect(await server.call('APPEND', 'cart:1', '!')).toBe('saved!'.length);
   await server.call('DEL', 'cart:2');
   expect(await run('run', 'resume', '--yes')).toEqual(ends(0, 'writes-to-restored-keys.resp'));
-  proxy.loseAnswerTo(/UNLINK\r\n\$\d+\r\ncart:other/, () => setTimeout(proxy.cut, 200));
+  proxy.loseAnswerTo(/UNLINK\r\n\$\d+\r\ncart:other/i, () => setTimeout(proxy.cut, 200));
   expect((await run('undo', '--yes')).status).not.toBe(0);
   expect(await run('undo', '--yes')).toEqual(ends(0, 'The data from before an earlier attempt is in backup'));
   expect(await count("redis.call('get', k) == 'old'")).toBe(300);

@@ -66,6 +66,8 @@ interface StreamRequest extends Omit<ReplayRequest, 'route'> {
   shard: Shard;
   /** What the server wrote after that snapshot, from the start at each call. Null: nothing. */
   stream: () => AsyncIterable<Buffer> | null;
+  /** The stream wasn't made on exactly this data, so a command may fail. */
+  mayRefuse?: boolean;
 }
 
 /** The same for any stream. */
@@ -99,7 +101,7 @@ async function replayedWith(modules: string, request: StreamRequest): Promise<Sn
 
 async function replay(
   server: SnapshotServer,
-  { shard, stream, program, usualName, signal }: StreamRequest,
+  { shard, stream, mayRefuse, program, usualName, signal }: StreamRequest,
 ): Promise<void> {
   const { offset, replicationId } = shard;
   const written = stream();
@@ -146,5 +148,6 @@ async function replay(
   await until(isApplied, Number.POSITIVE_INFINITY, { signal, everyMs: pollMs });
   const refused = (await server.count('total_error_replies')) - refusedBefore;
   // Servers before 7.0 replicate scripts as they are, with their failures.
-  if (refused > 0 && shard.rdbVersion >= firstWithEffects) throw failed(`it refuses ${plural(refused, 'command')}`);
+  if (refused > 0 && !mayRefuse && shard.rdbVersion >= firstWithEffects)
+    throw failed(`it refuses ${plural(refused, 'command')}`);
 }

@@ -4,7 +4,7 @@ import { printable } from '../../common/text/printable.ts';
 import { dayMs, isInFuture } from '../../common/time/duration.ts';
 import { zonedTime } from '../../common/time/zoned-time.ts';
 import type { FoundBackup } from './catalogue.ts';
-import { contentsOf, isMarkedDrop } from './contents.ts';
+import { type Contents, canReplace, contentsOf, isMarkedDrop, nearlyEmpty } from './contents.ts';
 import { backupErrors } from './errors.ts';
 import { logPathOf } from './from-files/data-files.ts';
 import type { OtherSnapshot } from './from-files/file-times.ts';
@@ -120,11 +120,19 @@ function findBeforeDrop(last: Manifest, newestFirst: readonly Manifest[]): Manif
   for (const before of newestFirst) {
     if (before.target !== last.target || before.createdAt > last.createdAt) continue;
     if (own.keys > 0 && Date.parse(last.createdAt) - Date.parse(after.createdAt) > dropMs) break;
-    if (isMarkedDrop(contentsOf(before), own)) return before;
+    if (isMarkedDrop(contentsOf(before), own) && !isBacklog(before, own, newestFirst)) return before;
     after = before;
   }
   return null;
 }
+
+/** A queue grows and shrinks again: in the week before, the server was already as small as now. */
+const isBacklog = (full: Manifest, now: Contents, all: readonly Manifest[]): boolean =>
+  canReplace(now, contentsOf(full), nearlyEmpty) &&
+  all.some((each) => {
+    const earlierMs = Date.parse(full.createdAt) - Date.parse(each.createdAt);
+    return each.target === full.target && earlierMs > 0 && earlierMs <= dropMs && !isMarkedDrop(contentsOf(each), now);
+  });
 
 const describeBackup = (manifest: Manifest): string =>
   `${plural(contentsOf(manifest).keys, 'key')} of ${manifest.target}, ${zonedTime(new Date(manifest.createdAt))}`;

@@ -96,6 +96,8 @@ interface NotTaken {
 
 function notTakenHint({ reply, isTooLong, isPartial }: NotTaken): string {
   if (replyClass(reply) === 'no-right') return 'Nothing was changed.';
+  if (reply.startsWith('MISCONF'))
+    return 'Nothing was changed. Until it can save again, send it `CONFIG SET stop-writes-on-bgsave-error no`.';
   if (isTooLong) return 'Nothing was changed. Raise `proto-max-bulk-len` with CONFIG SET, or restore with --dir.';
   return isPartial
     ? "Nothing was changed. Use a server like the backup's. To restore the rest anyway, run `rediscue backup " +

@@ -18,7 +18,7 @@ import { findSources, type SourceGroup } from './sources/find.ts';
 type Info = ReadonlyMap<string, string>;
 
 /** The disk of a server on this machine. The server refuses all writes once it can't save there. */
-export interface ServerDisk {
+interface ServerDisk {
   folder: string;
   snapshot: string;
   device: number;
@@ -72,6 +72,15 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
     };
   }
   return null;
+}
+
+/** An empty snapshot has less. */
+const tellingBytes = 1024;
+
+/** How well the data compresses is only known from an earlier snapshot with much of it. */
+export function estimateSnapshot({ lastBytes, grownBytes }: ServerDisk, info: Info): number {
+  const isTelling = lastBytes !== null && lastBytes > tellingBytes && grownBytes <= 4 * lastBytes;
+  return isTelling ? grownBytes || lastBytes : sumOfReported(info, 'used_memory_dataset');
 }
 
 /** For a user who may not read `dbfilename`: the largest snapshot in a server's folder. Empty if that can't be read. */

@@ -63,8 +63,8 @@ async function isWatchedSoon(
   const { connection } = await openServer(primary, target, signal);
   try {
     const counts = parseInfo(await connection.call(['INFO', 'commandstats'], { timeoutMs: replicasMs, signal }));
-    const hadHellos = counts?.has('cmdstat_subscribe') && counts.has('cmdstat_publish');
-    return Boolean(hadHellos && (await until(() => isWatched(connection, signal), returnMs, { signal, everyMs })));
+    const hadListeners = counts?.has('cmdstat_subscribe');
+    return Boolean(hadListeners && (await until(() => isWatched(connection, signal), returnMs, { signal, everyMs })));
   } finally {
     connection.close();
   }

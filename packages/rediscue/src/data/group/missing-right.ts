@@ -8,7 +8,7 @@ export const refusedCommandIn = (text: string): string | undefined =>
   /NOPERM [^\n]*?permissions to run the '([\w|.-]+)' command/.exec(text)?.[1];
 
 /** The command that gives the user the right that this refusal is about. Null for any other text. */
-function grantFor(text: string, target: Target): string | null {
+export function grantFor(text: string, target: Target): string | null {
   const command = refusedCommandIn(text);
   return command === undefined ? null : grantText(userOf(target), `+${command}`);
 }

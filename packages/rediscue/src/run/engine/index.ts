@@ -62,7 +62,7 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
       ...(await lastingCopies(tools)),
       ...(await writesLeftStopped(tools)),
     ];
-    return { ...ending, verdict: allOf(...seen, { harms: [], notes }, verdictAfter(ending.error)) };
+    return { ...ending, verdict: allOf(...seen, { harms: [], notes }, verdictAfter(ending.error, journal.record.id)) };
   }
   const { checked, harms } = allOf(...seen);
   const areKeysCompared = checked?.includes('key-counts') || harms.some(({ key }) => key === 'run/keys-lost');
@@ -280,9 +280,18 @@ function goneBy(operation: Operation, ...ways: Way[]): { gone?: string[] } {
   return gone.length === 0 ? {} : { gone };
 }
 
-/** Only the user can waive a copy. */
-const verdictAfter = (error: unknown): Verdict =>
-  error instanceof NotCopied ? { harms: [], notes: [`If you can lose these keys: ${error.waiver}`] } : noVerdict;
+const waivable: readonly string[] = [
+  gapErrors.table.unsaved,
+  gapErrors.table.noWayBack,
+  sourceErrors.table.indexesAtRisk,
+].map(({ code }) => code);
+
+/** Only the user can waive a copy. `run`: its ID, if it can be continued. */
+function verdictAfter(error: unknown, run?: string): Verdict {
+  if (error instanceof NotCopied) return { harms: [], notes: [`If you can lose these keys: ${error.waiver}`] };
+  if (run === undefined || !isRediscueError(error) || !waivable.includes(error.code)) return noVerdict;
+  return { harms: [], notes: [`To go on anyway: rediscue run resume ${run} --accept-data-loss`] };
+}
 
 class StepFailed extends Error {
   readonly data: Json;
@@ -305,6 +314,7 @@ const refusals: readonly string[] = [
   gapErrors.table.unsaved,
   gapErrors.table.noWayBack,
   backupErrors.table.newerData,
+  backupErrors.table.notTaken,
   backupErrors.table.noDiskSpace,
   backupErrors.table.serverEmpty,
 ].map(({ code }) => code);

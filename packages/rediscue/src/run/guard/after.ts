@@ -3,6 +3,7 @@ import type { Check } from '../contract/documents.ts';
 import { compareCounts, evictedKeys, hasOtherPrimary } from '../harms/lost-keys.ts';
 import { refusalsOf } from '../harms/refusing.ts';
 import type { Verdict } from '../harms/verdict.ts';
+import { redisCli } from '../servers/by-hand.ts';
 import { type Access, Readers, type Reading } from '../servers/reading.ts';
 import type { Expected } from './expected.ts';
 import { isKnownError, newErrorsOn } from './new-errors.ts';
@@ -110,6 +111,11 @@ async function judge(before: readonly Reading[], away: Unread, access: Access, e
 }
 
 function errorText(code: string, reading: Reading): string {
+  if (code === 'OOM' && reading.info.get('role') === 'slave')
+    return (
+      `The replica ${reading.name} refuses data of its primary now, because it applies its own \`maxmemory\` (OOM). ` +
+      `To end that: ${redisCli(reading.name, 'CONFIG', 'SET', 'replica-ignore-maxmemory', 'yes')}`
+    );
   const why = refusalsOf(reading).get(code);
   return `Clients of ${reading.name} get ${code} errors now, and didn't before${why === undefined ? '' : `: ${why}`}.`;
 }

@@ -1,4 +1,5 @@
 import { until } from '../../common/time/wait.ts';
+import { diskOf, estimateSnapshot } from '../../data/backup/server-disk.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
 import type { Target } from '../../redis/target/index.ts';
@@ -6,7 +7,7 @@ import { redisCliFor } from '../servers/by-hand.ts';
 import type { Info, Readers, Reading } from '../servers/reading.ts';
 
 /** `later`: the server saves it with its next snapshot, or when it stops. */
-type Saving = 'saved' | 'later' | 'never' | 'failed' | 'unknown';
+type Saving = 'saved' | 'later' | 'never' | 'failed' | 'no-room' | 'unknown';
 
 const snapshotMs = 600_000;
 
@@ -24,6 +25,8 @@ export async function dataAfterRestart(
   // One at a time: several shards may share a machine, and each snapshot needs memory.
   for (const reading of readings.filter(({ info }) => info.get('role') !== 'slave')) {
     let saving = await savingOf(reading, readers);
+    // A save that fails makes the server refuse all writes.
+    if (saving === 'later' && (await lacksRoom(reading, readers))) saving = 'no-room';
     if (saving === 'later' && isReplaced) saving = await saveSnapshot(reading, readers, signal);
     names.set(saving, [...(names.get(saving) ?? []), reading.name]);
   }
@@ -37,6 +40,7 @@ export async function dataAfterRestart(
       (servers) => `A restart undoes this: saving fails on ${servers}. See why: rediscue diagnose`,
     ),
     notes: [
+      ...about('no-room', (servers) => `A restart undoes this: the disk of ${servers} has no room for a snapshot.`),
       ...about('never', (servers) => `A restart undoes this: persistence is off on ${servers}.`),
       ...about(
         'later',
@@ -58,6 +62,11 @@ async function savingOf({ info, endpoint }: Reading, readers: Readers): Promise<
   if (savePoints === '') return 'never';
   if (info.get('rdb_changes_since_last_save') === '0') return 'saved';
   return hasFailed(info) ? 'failed' : 'later';
+}
+
+async function lacksRoom({ info, endpoint }: Reading, readers: Readers): Promise<boolean> {
+  const disk = await readers.ask(endpoint, (at) => diskOf(info, (commands) => at.all(commands)));
+  return disk !== null && estimateSnapshot(disk, info) > disk.freeBytes;
 }
 
 const hasFailed = (info: Info): boolean => info.get('rdb_last_bgsave_status') === 'err';

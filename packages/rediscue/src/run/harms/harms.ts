@@ -1,4 +1,4 @@
-import { bytes } from '../../common/text/bytes.ts';
+import { bytes, mebibyte } from '../../common/text/bytes.ts';
 import { type Answer, firstKnown, no, unknown } from '../../common/values/answer.ts';
 import type { Shortage } from '../../data/backup/restore/shortage.ts';
 import { askPrimaries, type PrimaryAnswer } from '../../data/backup/sources/ask-primaries.ts';
@@ -83,10 +83,14 @@ export async function lockoutByRestart(at: RunServer, { target }: Pick<Tools, 't
 /** Throws `run/not-possible` if `maxmemory` is too low for a restore. `accept`: what the user adds to try it anyway. */
 export function refuseShortage(name: string, shortage: Shortage | null, accept = '--accept-data-loss'): void {
   if (shortage?.limit !== 'maxmemory') return;
+  const { neededLimit } = shortage;
+  const raising = neededLimit
+    ? `, if the machine has the memory, with \`CONFIG SET maxmemory ${neededLimit / mebibyte}mb\``
+    : '';
   throw runErrors.notPossible({
     why:
       `this data needs more memory than \`maxmemory\` of ${name} leaves for it (${bytes(shortage.bytes)}), so ` +
       (shortage.policy === 'noeviction' ? 'the restore would fail halfway' : 'Redis would evict keys'),
-    instead: `Raise \`maxmemory\` first. To try it anyway, add ${accept}.`,
+    instead: `Raise \`maxmemory\` first${raising}. To try it anyway, add ${accept}.`,
   });
 }

@@ -48,6 +48,8 @@ export function wasInState(code: string, reading: Reading): boolean | null {
       // A server at its limit takes writes for a moment whenever keys are deleted or expire.
       return (
         refusalsOf(reading).has(code) ||
+        // A replica with a limit of its own that has lost keys before.
+        (info.get('role') === 'slave' && isAbove(infoNumber(info, 'evicted_keys'), 0)) ||
         (info.has('errorstat_OOM') && isNearlyFull(info) && !info.get('maxmemory_policy')?.startsWith('allkeys-'))
       );
     case 'NOREPLICAS':

@@ -14,6 +14,8 @@ export interface Verdict {
 
 export const noVerdict: Verdict = { harms: [], notes: [] };
 
+export const noteOf = (note: string | null): Verdict => ({ harms: [], notes: note === null ? [] : [note] });
+
 export const allOf = (...verdicts: Verdict[]): Verdict => ({
   ...Object.assign({}, ...verdicts),
   harms: verdicts.flatMap(({ harms }) => harms),

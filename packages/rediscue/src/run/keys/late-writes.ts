@@ -58,7 +58,7 @@ export async function openLateWrites(
   return {
     backup,
     uncompared: 0,
-    ...((await gapAfter(newestCopy)?.isLeaking()) && { leavesUncompared: true }),
+    ...((await gapAfter(newestCopy)?.beginSome()) && { leavesUncompared: true }),
     earlier: (name) => {
       const id = idOf(name);
       return { isSaved: kept.has(id), delivery: sent.get(id) ?? 'unsent' };

@@ -1,4 +1,5 @@
 import { plural } from '../../common/text/plural.ts';
+import { indexesText } from '../../data/backup/indexes/list.ts';
 import { lossFailure } from '../../data/backup/restore/losses.ts';
 import type { RestoredData } from '../../data/backup/restore/to-server.ts';
 
@@ -10,13 +11,27 @@ export interface RestoredWhole extends RestoredData {
   leftWrites?: number;
   /** Why the safety copy lacks the last writes. */
   incompleteCopy?: string;
+  /** The same, if the user has accepted that. */
+  acceptedLoss?: string;
+  /** The backup that has the safety copy with those writes, if it couldn't take them itself. */
+  laterCopy?: string;
 }
 
-export const collisionLines = ({ savedWrites = [] }: RestoredWhole): string[] =>
-  savedWrites.map((file) => `Values that programs wrote during the restore, and that it replaced, are in ${file}.`);
+/** Sentences about the writes of programs, and about search indexes. */
+export const aftermathLines = ({
+  savedWrites = [],
+  laterCopy,
+  acceptedLoss,
+  createdIndexes,
+}: RestoredWhole): string[] => [
+  ...(laterCopy === undefined ? [] : [`Backup ${laterCopy} has the replaced data with its last writes.`]),
+  ...(acceptedLoss === undefined ? [] : [`As you have accepted, ${acceptedLoss}.`]),
+  ...savedWrites.map((file) => `Values that programs wrote during the restore, and that it replaced, are in ${file}.`),
+  ...(createdIndexes ? [`Created ${indexesText(createdIndexes)}, without aliases, synonyms and PHONETIC.`] : []),
+];
 
 /** Why it doesn't count as done, apart from what the server can't store. Clauses. */
-export const shortfallsOf = ({ isUncounted, leftWrites, incompleteCopy }: RestoredWhole): string[] => [
+export const shortfallsOf = ({ isUncounted, leftWrites, lostWrites, incompleteCopy }: RestoredWhole): string[] => [
   ...(isUncounted ? ['it is unknown whether the keys have arrived: the user may run neither INFO nor DBSIZE'] : []),
   ...(leftWrites
     ? [
@@ -24,6 +39,9 @@ export const shortfallsOf = ({ isUncounted, leftWrites, incompleteCopy }: Restor
           'they are over 1 MiB, or the user lacks +dump +pttl +memory|usage to save them. ' +
           'Stop your apps, and restore again',
       ]
+    : []),
+  ...(lostWrites
+    ? [`it replaced ${plural(lostWrites, 'key')} that programs had just written, without a copy: DUMP is refused`]
     : []),
   ...(incompleteCopy === undefined ? [] : [incompleteCopy]),
 ];

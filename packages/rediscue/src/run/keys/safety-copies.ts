@@ -68,6 +68,13 @@ export async function hasGap(id: string, { folder }: Tools): Promise<boolean> {
   return states.some((state) => state?.id === id);
 }
 
+/** The backup that has a safety copy with its last writes, if that had to be another one. */
+export async function findLaterCopy(id: string, { folder }: Tools): Promise<string | null> {
+  const states = await Promise.all((await GapFiles.list(folder)).map((files) => files.read()));
+  const savedIn = states.find((state) => state?.id === id)?.savedIn;
+  return savedIn && savedIn !== id ? savedIn : null;
+}
+
 /** Shows backups that the data is only half there, until it is disposed of. */
 export const announceIn = async ({ store }: BackupSource, tools: Tools): Promise<AsyncDisposable> =>
   announceRestore(tools.target, await openStore(store, tools.environment, tools.project), tools.signal);
@@ -117,7 +124,11 @@ async function settleGap(files: GapFiles, state: GapState, savedIn: string | nul
  * Puts all writes that this run has recorded into backups, also those of a process that was killed. Returns the backups
  * that were made for them, beside the safety copies. Throws `run/not-possible`.
  */
-export async function completeCopies({ source, safety }: CopyPlace, tools: Tools): Promise<string[]> {
+export async function completeCopies(
+  { source, safety }: CopyPlace,
+  tools: Tools,
+  onLost: (why: string) => void = () => undefined,
+): Promise<string[]> {
   const made: string[] = [];
   for (const files of await GapFiles.list(tools.folder)) {
     const state = await files.read();
@@ -137,7 +148,10 @@ export async function completeCopies({ source, safety }: CopyPlace, tools: Tools
         findScratch: async () => safety ?? scratchOf({}, { ...tools, folder: tools.project }, tools.target),
       }).catch((error: unknown) => {
         if (tools.signal.aborted || !(isRediscueError(error) || isSystemError(error))) throw error;
-        if (tools.acceptsDataLoss) return undefined;
+        if (tools.acceptsDataLoss) {
+          onLost(`backup ${state.id} lacks the last writes: ${error.message}`);
+          return undefined;
+        }
         throw runErrors.notPossible({
           why:
             `backup ${state.id} lacks the last writes, which are in ` +

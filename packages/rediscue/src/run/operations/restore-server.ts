@@ -5,6 +5,8 @@ import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
 import { readDefinitions } from '../../data/backup/indexes/definitions.ts';
+import type { Manifest } from '../../data/backup/manifest.ts';
+import { withHint } from '../../data/backup/no-room.ts';
 import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { settleLossOf } from '../../data/backup/restore/settle-loss.ts';
@@ -25,10 +27,11 @@ import { runsOn } from '../journal/restore-lock.ts';
 import { BackupSource, dataName, keysIn, openBackup, restoreCommands } from '../keys/backup-source.ts';
 import { collisionFiles, openCollisions } from '../keys/late-writes.ts';
 import { openData } from '../keys/point-in-time.ts';
-import { collisionLines, failureOf, type RestoredWhole } from '../keys/restored-whole.ts';
+import { aftermathLines, failureOf, type RestoredWhole } from '../keys/restored-whole.ts';
 import {
   announceIn,
   completeCopies,
+  findLaterCopy,
   gapAfter,
   hasGap,
   laterBackups,
@@ -83,14 +86,16 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     const { copy, isEmpty, since } = isResumed
       ? await saveBeforeResume(input, tools)
       : { copy: saved.keptAs, isEmpty: input.isEmpty, since: [] };
-    const keptAs = saved.keptAs && ((await readOldData(tools)) ?? copy ?? saved.keptAs);
+    // A run of an earlier release doesn't say whether it has replaced anything.
+    const mayBeOutdated = saved.keptAs !== null && (await hasGap(saved.keptAs, tools));
+    const keptAs = mayBeOutdated ? ((await readOldData(tools)) ?? copy ?? saved.keptAs) : saved.keptAs;
     const { readable, manifest, extras } = opened;
     const indexes = await readDefinitions(extras, manifest, tools.signal);
     const from = { readable, manifest, indexes, keptAs, acceptsLosses, isEmpty };
     const restored = await restore(from, copy, input, tools);
     const has = `${typedTarget(name)} has ${plural(restored.keys, 'key')}, ${comparisonOf(restored)}`;
     return {
-      text: withLines(has, [...strayLines(restored.strayKeys), ...collisionLines(restored), ...since]),
+      text: withLines(has, [...strayLines(restored.strayKeys), ...aftermathLines(restored), ...since]),
       data: { ...restored, replacedKeys: present, keptAs },
       failure: failureOf(restored),
     };
@@ -104,8 +109,12 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
       return `${typedTarget(name)} still has its data: the restore had not begun to replace it`;
     const keptAs = replaced ?? saved.keptAs;
     const { since, earlier } = await saveBeforeUndo(input, 'all', tools);
-    const { readable, manifest } = await openBackup({ ...source, id: keptAs ?? source.id, isRebuilt: false }, tools);
-    const old = keptAs === null ? { ...manifest, shards: [] } : manifest;
+    const open = (id: string) => openBackup({ ...source, id, isRebuilt: false }, tools);
+    const { readable, manifest } = await open(keptAs ?? source.id);
+    const later = keptAs && (await findLaterCopy(keptAs, tools));
+    // That one has a newer format, in which the server may not take the values of modules.
+    const whole = later && !hasModuleValues(manifest) ? (await open(later)).manifest : manifest;
+    const old = keptAs === null ? { ...manifest, shards: [] } : whole;
     const indexes = keptAs === null ? [] : await readDefinitions(readable, manifest, tools.signal);
     const restored = await restore(
       { readable, manifest: old, indexes, keptAs, acceptsLosses: true },
@@ -116,9 +125,13 @@ export const restoreServer = defineOperation<typeof Input, { keptAs: string | nu
     const now = keptAs === null ? 'is empty again' : `has its old ${plural(restored.keys, 'key')} again`;
     const text = `${typedTarget(name)} ${now}. The data that this replaced is in backup ${since}${earlier}`;
     const lacks = keptAs === null ? [] : notDumpedLines(manifest);
-    return { text: withLines(text, [...lacks, ...collisionLines(restored)]), failure: failureOf(restored) };
+    if (later && whole === manifest) lacks.push(`The last writes before the restore are only in backup ${later}.`);
+    return { text: withLines(text, [...lacks, ...aftermathLines(restored)]), failure: failureOf(restored) };
   },
 });
+
+const hasModuleValues = ({ shards }: Manifest): boolean =>
+  shards.some(({ databases }) => databases.some(({ types }) => 'module' in types || 'array' in types));
 
 /** The text of a step has no period at its end. */
 const withLines = (text: string, lines: readonly string[]): string =>
@@ -191,14 +204,16 @@ async function restore(
   const all = manifest.shards.reduce((sum, shard) => sum + shard.keys, 0);
   const onProgress = ({ step, keys }: { step: string; keys: number }) =>
     progress(`Restoring ${manifest.id}: ${keys === 0 ? step : `${step}, ${keys} of ${all} keys`}`);
-  const left = `${name} has only part of the backup${keptAs === null ? '' : `; its old data is in backup ${keptAs}`}`;
+  const wayBack = `its old data is in backup ${keptAs}. Only \`rediscue undo\` adds the last writes to that`;
+  const left = `${name} has only part of the backup${keptAs === null ? '' : `; ${wayBack}`}`;
   const onEmptying = async () => {
     if (keptAs !== null && (await readOldData(tools)) === null)
       await writeFile(oldDataFileIn(tools), keptAs, { mode: 0o600, flush: true });
     await writeFile(partialFileIn(folder), '', { mode: 0o600, flush: true });
   };
+  const lacks: string[] = [];
   const complete = () =>
-    completeCopies(input, tools).then(
+    completeCopies(input, tools, (why) => lacks.push(why)).then(
       () => null,
       (error: unknown) => {
         if (signal.aborted || !isRediscueError(error)) throw error;
@@ -208,7 +223,7 @@ async function restore(
   let lastCopy: string | null = null;
   const saveAll = async (): Promise<boolean> => {
     const id = await saveAgain(input, 'some', tools).catch(onlyIfUnusable(signal));
-    if (id !== null && !(await gapAfter(id)?.isLeaking())) lastCopy = id;
+    if (id !== null && !(await gapAfter(id)?.beginSome())) lastCopy = id;
     return lastCopy !== null;
   };
   await using late = isWaived(input) && copy === null ? null : await openCollisions(tools);
@@ -222,18 +237,25 @@ async function restore(
     };
     const restored = await write().catch(async (error: unknown) => {
       // The error names the safety copy, which has to be whole then.
-      if (!signal.aborted) await complete();
-      throw error;
+      const why = signal.aborted ? null : await complete();
+      throw why !== null && isRediscueError(error) ? withHint(error, `${error.hint ?? ''}\nBut ${why}.`.trim()) : error;
     });
     // The data is restored: whatever happens here is no failure of that.
     await Promise.allSettled([settleLossOf(target, signal), settlePartialData(tools)]);
-    const incompleteCopy = await complete();
-    const savedWrites = [...(await collisionFiles(tools)), ...(lastCopy === null ? [] : [`backup ${lastCopy}`])];
+    const failure = await complete();
+    const lack = gapAfter(copy)?.lack;
+    if (lack) lacks.push(`backup ${copy} lacks the last writes: ${lack}`);
+    const incompleteCopy = failure ?? (acceptsDataLoss ? null : (lacks[0] ?? null));
+    const laterCopy = copy && (await findLaterCopy(copy, tools));
+    const lastWrites = lastCopy && ((await findLaterCopy(lastCopy, tools)) ?? lastCopy);
+    const savedWrites = [...(await collisionFiles(tools)), ...(lastWrites === null ? [] : [`backup ${lastWrites}`])];
     return {
       ...restored,
       ...(savedWrites.length > 0 && { savedWrites }),
       ...(late?.uncompared && { leftWrites: late.uncompared }),
       ...(incompleteCopy !== null && { incompleteCopy }),
+      ...(acceptsDataLoss && lacks[0] !== undefined && { acceptedLoss: lacks[0] }),
+      ...(laterCopy && { laterCopy }),
     };
   });
 }

@@ -28,9 +28,9 @@ test("ends at the restore's FLUSHALL, and not at an earlier one, however the byt
   ));
 
 test('leaves out what a restore of some keys writes, and a command that is cut off', async () => {
-  const own = ['RESTORE a 0 x', 'RPUSH {a}:rediscue-draft:1 x', 'RENAME {a}:rediscue-draft:1 a', 'UNLINK b'];
-  expect(await read('some', [], [...own, 'INCR a'], 1000, '*2\r\n$4\r\nINCR')).toEqual({
-    lines: ['INCR a'],
+  const own = ['RESTORE a 0 x', 'RPUSH {a}:rediscue-draft:1 x', 'RENAME {a}:rediscue-draft:1 a', 'unLINK b'];
+  expect(await read('some', [], [...own, 'DEL c', 'INCR a'], 1000, '*2\r\n$4\r\nINCR')).toEqual({
+    lines: ['DEL c', 'INCR a'],
     hasWrites: true,
   });
 });

@@ -1,11 +1,10 @@
+import { restoreCommandNames } from '../../../common/redis/restore-commands.ts';
 import { encodedBytes } from '../../../redis/encode.ts';
 import { type Command, encodeCommands, RespDecoder } from '../../../redis/index.ts';
 import { wholeValues } from '../sources/scan.ts';
 import type { GapState } from './files.ts';
 
 const chatter = new Set(['PING', 'SELECT', 'REPLCONF', 'PUBLISH', 'SPUBLISH', 'MULTI', 'EXEC']);
-/** How a restore empties a server that has no FLUSHALL. */
-const deletions = new Set(['FLUSHDB', 'UNLINK', 'DEL', 'FUNCTION']);
 
 /** A recorded stream without what the restore itself has done. */
 export class AppWrites {
@@ -41,8 +40,8 @@ export class AppWrites {
     return true;
   }
 
-  /** An app's own deletion is dropped too, which only keeps more. */
-  #isOfRestore(name: string, [, key]: Command): boolean {
-    return deletions.has(name) || name === 'RESTORE' || (key?.includes(':rediscue-draft:') ?? false);
+  #isOfRestore(name: string, [spelt, key]: Command): boolean {
+    const isDraft = key?.includes(':rediscue-draft:') ?? false;
+    return restoreCommandNames.has(String(spelt)) || name === 'RESTORE' || isDraft;
   }
 }

@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { text } from 'node:stream/consumers';
 import type { Target } from '../../../redis/target/index.ts';
 import { replayedStream } from '../../archive/replay.ts';
 import { usualNames } from '../../archive/usual-names.ts';
@@ -47,9 +48,10 @@ export async function completeCopy(files: GapFiles, state: GapState, request: Co
   if (changed.length === 0) return null;
   const { manifest: before } = await findBackup(store, state.id, signal);
   if (before.shards.some(({ file }) => file.includes(latest))) return before.id;
-  const id = state.staysAsItIs ? newId(new Date(), true) : before.id;
+  let id = state.staysAsItIs ? newId(new Date(), true) : null;
   const { program, scratch } = await findScratch();
   const image = imageOf(target, signal);
+  let software = before.server;
   const replayShard = async (each: string, shard: Shard, index: number): Promise<Shard> => {
     const stream = () => (changed.includes(index) ? (writesOf(index)?.stream ?? null) : null);
     const usualName = usualNames(null, target, signal);
@@ -60,26 +62,38 @@ export async function completeCopy(files: GapFiles, state: GapState, request: Co
       program: each,
       scratch,
       usualName,
+      // After the restore has begun, the app's commands were for other data.
+      mayRefuse: true,
       onStep,
       signal,
     });
+    const saved = await server.save();
+    // The server that the copy is of may not load a newer format.
+    id ??= (await formatOf(saved)) === shard.rdbVersion ? before.id : newId(new Date(), true);
     const file = `${id}/shard-${index + 1}-${latest}.rdb.zst${request.encrypt === null ? '' : encryptedEnding}`;
-    const { server: _, ...stored } = await storeSnapshot(await server.save(), file, store, request);
+    const { server: writer, ...stored } = await storeSnapshot(saved, file, store, request);
+    if (id !== before.id) software = writer;
     // Without the restore's own commands, it has no place in the server's history.
     return { ...shard, ...stored, replicationId: '', offset: 0 };
   };
-  const shards: Shard[] = [];
-  for (const [index, shard] of before.shards.entries()) {
-    const replay = (each: string) => replayShard(each, shard, index);
-    const isKept = id === before.id && !changed.includes(index);
-    shards.push(isKept ? shard : await withAnyProgram(program, before.server.software, image, replay));
+  const shards = [...before.shards];
+  // The first result decides whether the others can stay as they are.
+  for (const index of new Set([...changed, ...shards.keys()])) {
+    const replay = (each: string) => replayShard(each, before.shards[index] as Shard, index);
+    if (id !== before.id || changed.includes(index))
+      shards[index] = await withAnyProgram(program, before.server.software, image, replay);
   }
-  const manifest: Manifest = { ...before, id, shards, ...(id !== before.id && { extras: [] }) };
+  const extras = id === before.id ? before.extras : [];
+  const manifest: Manifest = { ...before, id: id ?? before.id, server: software, shards, extras };
   await verifyWithAnyProgram(
     { readable, backup: { manifest, verified: null }, program, scratch, onStep, signal },
     image,
   );
-  await store.put(manifestOf(id), jsonContent(sealed(manifest)), { signal });
+  await store.put(manifestOf(manifest.id), jsonContent(sealed(manifest)), { signal });
   if (id === before.id) for (const index of changed) await discard(store, (before.shards[index] as Shard).file);
-  return id;
+  return manifest.id;
 }
+
+/** A snapshot begins with `REDIS0011` or `VALKEY080`. */
+const formatOf = async (file: string): Promise<number> =>
+  Number(/\d+$/.exec(await text(createReadStream(file, { end: 8 })))?.[0]);

@@ -1,23 +1,23 @@
-import { isRediscueError } from '../../../common/errors/errors.ts';
+import { detailOf, isRediscueError } from '../../../common/errors/errors.ts';
 import { type Answer, answerBy, firstKnown, unknown } from '../../../common/values/answer.ts';
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { type Command, type Connection, parseConfig, parseInfo, type Reply, text } from '../../../redis/index.ts';
 import type { Position } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { onlyIfUnusable } from '../../group/unusable.ts';
-import { total } from '../contents.ts';
 import type { Follow } from '../create/shard.ts';
 import type { Manifest } from '../manifest.ts';
-import { readCurrentData } from '../restore/current-data.ts';
 import { countWrites } from '../restore/other-writers.ts';
 import type { TriedServer } from '../restore/trial.ts';
 import { guardSpace, type SpaceGuard } from '../server-disk.ts';
+import type { ReadableStore } from '../shard-content.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 import { readInfo } from '../sources/attach.ts';
 import { sourceErrors, userOf } from '../sources/errors.ts';
 import { gapErrors } from './errors.ts';
 import { GapFiles, type GapState } from './files.ts';
 import { Recorder } from './recorder.ts';
+import { differsFromCopy } from './same-as-copy.ts';
 
 const answerMs = 60_000;
 /**
@@ -38,13 +38,15 @@ interface GapRequest {
 
 /** The writes between a safety copy and the change that it is for. They are recorded from the replication stream. */
 export class Gap implements AsyncDisposable {
+  /** Why the copy lacks writes that the change has deleted. Null: it doesn't. */
+  lack: string | null = null;
   readonly #request: GapRequest;
   readonly #files: GapFiles;
   readonly #assertSpace: SpaceGuard | null;
   readonly #writesBefore: number | null;
   readonly #recorders = new Map<number, Recorder>();
   #whyUnrecorded = 'a recording would count for `min-replicas-to-write`';
-  #copy: { manifest: Manifest; state: GapState } | null = null;
+  #copy: { manifest: Manifest; readable: ReadableStore; state: GapState } | null = null;
 
   private constructor(request: GapRequest, files: GapFiles, assertSpace: SpaceGuard | null, writes: number | null) {
     this.#request = request;
@@ -78,23 +80,41 @@ export class Gap implements AsyncDisposable {
     };
   }
 
-  async noteCopy(manifest: Manifest): Promise<void> {
+  async noteCopy(manifest: Manifest, readable: ReadableStore): Promise<void> {
     const { replaces, isForUndo } = this.#request;
-    const shards = manifest.shards.map((_, shard) => {
-      const from = this.#recorders.get(shard)?.start.offset ?? null;
-      return { from, changesFrom: replaces === 'some' ? from : null };
-    });
+    const shards = manifest.shards.map((_, shard) => ({
+      from: this.#recorders.get(shard)?.start.offset ?? null,
+      changesFrom: null,
+    }));
     this.#copy = {
       manifest,
+      readable,
       state: { id: manifest.id, replaces, staysAsItIs: isForUndo && replaces === 'some', shards },
     };
     await this.#files.write(this.#copy.state);
   }
 
+  /** Before the first of some keys is replaced. Returns whether programs write, and nothing records that. */
+  async beginSome(): Promise<boolean> {
+    for (const shard of this.#copy?.state.shards ?? []) shard.changesFrom = shard.from;
+    if (this.#copy !== null) await this.#files.write(this.#copy.state);
+    return !this.#isRecorded && !this.#request.acceptsDataLoss && (await this.#wasWrittenTo()).is !== 'no';
+  }
+
   /** Before any server is emptied. Throws `backup/writes-unsaved` unless all their data is in the copy, or recorded. */
   async assertSaved(servers: readonly TriedServer[]): Promise<void> {
-    const { target, acceptsDataLoss } = this.#request;
-    if (acceptsDataLoss) return;
+    await this.#checkSaved(servers).catch((error: unknown) => this.#accept(error));
+  }
+
+  #accept(error: unknown): null {
+    const { acceptsDataLoss, signal } = this.#request;
+    if (!acceptsDataLoss || signal.aborted || !isRediscueError(error)) throw error;
+    this.lack ??= detailOf(error, gapErrors.table.unsaved)?.why ?? error.message;
+    return null;
+  }
+
+  async #checkSaved(servers: readonly TriedServer[]): Promise<void> {
+    const { target } = this.#request;
     if (this.#isRecorded) {
       for (const server of servers) await this.#catchUp(server);
       return;
@@ -109,11 +129,6 @@ export class Gap implements AsyncDisposable {
     });
   }
 
-  /** Whether programs write, and nothing records that. */
-  async isLeaking(): Promise<boolean> {
-    return !this.#isRecorded && !this.#request.acceptsDataLoss && (await this.#wasWrittenTo()).is !== 'no';
-  }
-
   #wasWrittenTo(): Promise<Answer> {
     const { target, signal } = this.#request;
     return firstKnown(
@@ -122,23 +137,17 @@ export class Gap implements AsyncDisposable {
         if (now === null || this.#writesBefore === null) return unknown("it doesn't count writes");
         return answerBy(now !== this.#writesBefore);
       },
-      async () => {
-        const { keys } = await readCurrentData(target, signal);
-        return keys === null || this.#copy === null ? null : answerBy(keys > total(this.#copy.manifest).keys);
-      },
+      () => this.#copy && differsFromCopy(target, { ...this.#copy, signal }),
     );
   }
 
   /** Lets `empty` delete the data of a server, once all of it is on our disk. `first` is sent with the deletion. */
   async close(server: TriedServer, index: number, empty: (first: readonly Command[]) => Promise<void>): Promise<void> {
-    const { acceptsDataLoss, signal } = this.#request;
+    const { signal } = this.#request;
     const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
     const isPaused =
       this.#isRecorded && text(await server.connection.call(pause, { timeoutMs: answerMs, signal })) === 'OK';
-    const reached = await this.#catchUp(server).catch((error: unknown) => {
-      if (acceptsDataLoss && !signal.aborted) return null;
-      throw error;
-    });
+    const reached = await this.#catchUp(server).catch((error: unknown) => this.#accept(error));
     const state = this.#copy?.state;
     const shard = state?.shards[reached?.shard ?? index];
     if (state && shard) {
@@ -146,8 +155,12 @@ export class Gap implements AsyncDisposable {
       await this.#files.write(state);
     }
     await empty(isPaused ? [['CLIENT', 'UNPAUSE']] : []);
-    // A server that is gone right now has the fate of the restore.
-    await this.#catchUp(server).catch(() => signal.throwIfAborted());
+    // Key by key, that has taken a while.
+    await this.#catchUp(server).catch((error: unknown) => {
+      signal.throwIfAborted();
+      const why = detailOf(error, gapErrors.table.unsaved)?.why ?? (error as Error).message;
+      this.lack ??= `its recording broke off (${why})`;
+    });
     if (reached !== null) await this.#recorders.get(reached.shard)?.[Symbol.asyncDispose]();
   }
 

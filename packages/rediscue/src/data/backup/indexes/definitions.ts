@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { printable } from '../../../common/text/printable.ts';
 import { isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Ask, RedisError } from '../../../redis/index.ts';
@@ -5,7 +6,7 @@ import type { Manifest } from '../manifest.ts';
 import { extraContent } from '../restore/extras.ts';
 import { type Loss, lossIn } from '../restore/losses.ts';
 import type { ReadableStore } from '../shard-content.ts';
-import type { IndexDefinition } from './create-command.ts';
+import { createCommandOf, type IndexDefinition } from './create-command.ts';
 import { indexesIn } from './list.ts';
 
 /** Empty if the backup has none. */
@@ -43,6 +44,11 @@ export async function planIndexes(
     const why = whyNot(each);
     if (why !== null) loseIndex(losses, each.name, why);
   }
+  for (const { name, command } of definitions.filter((each) => !absent.includes(each))) {
+    const own = createCommandOf((await ask([['FT.INFO', name]]))[0] ?? null);
+    if (own !== null && command !== null && !isDeepStrictEqual(own, command))
+      loseIndex(losses, name, 'it has another index of that name. Remove that with FT.DROPINDEX, and restore again');
+  }
   const unnamed = inSnapshot - present.length - absent.length;
   if (unnamed > 0)
     lossIn(losses, 'search-indexes', 'the backup lacks their definitions, so use your own FT.CREATE').count = unnamed;
@@ -51,16 +57,18 @@ export async function planIndexes(
 
 /** Before the keys are written, so that they are indexed as they come. One that is refused moves to the losses. */
 export async function createIndexes(
-  definitions: readonly IndexDefinition[],
+  definitions: IndexDefinition[],
   servers: readonly Ask[],
   losses: Loss[],
 ): Promise<void> {
-  for (const { name, command } of definitions)
+  for (const definition of definitions.splice(0)) {
+    let refusal: RedisError | undefined;
     for (const ask of servers) {
       // A cluster may pass the command on by itself. Nothing else is run, whatever the file says.
-      const [reply] = await ask([['FT.CREATE', ...(command?.slice(1) ?? [])]]);
-      if (!(reply instanceof RedisError) || /already exists/i.test(reply.text)) continue;
-      loseIndex(losses, name, printable(reply.text).slice(0, 200));
-      break;
+      const [reply] = await ask([['FT.CREATE', ...(definition.command?.slice(1) ?? [])]]);
+      if (reply instanceof RedisError && !/already exists/i.test(reply.text)) refusal ??= reply;
     }
+    if (refusal === undefined) definitions.push(definition);
+    else loseIndex(losses, definition.name, printable(refusal.text).slice(0, 200));
+  }
 }

@@ -18,7 +18,7 @@ import type { Transfer } from './transfer.ts';
 export interface Restored extends BackupToRead {
   groups: readonly SourceGroup[];
   target: Target;
-  transfer: Transfer;
+  transfer: Pick<Transfer, 'libraries' | 'wayOf' | 'losesFieldTtls' | 'losses'> & { dialect: { now: number } };
 }
 
 /**

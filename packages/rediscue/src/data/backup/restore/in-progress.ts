@@ -1,10 +1,12 @@
 import { hostname, tmpdir } from 'node:os';
 import { isRediscueError } from '../../../common/errors/errors.ts';
+import { isOwnMachine } from '../../../common/network/own-machine.ts';
 import { isRunning, ownIdentity, type ProcessIdentity } from '../../../common/os/identity.ts';
 import { minuteMs } from '../../../common/time/duration.ts';
 import { restoreName } from '../../../diagnose/sources/probes/server/own-traces.ts';
 import { parseClientList } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { onlyIfUnusable } from '../../group/unusable.ts';
 import { originOf } from '../identity.ts';
 import { discard, jsonContent } from '../objects.ts';
@@ -23,9 +25,12 @@ const prefix = 'restoring-';
 const renewMs = 15_000;
 const maxBytes = 1024 * 1024;
 
+/** Every machine has the loopback address. */
 const namesOf = (target: Target, groups: readonly SourceGroup[]): string[] => [
-  originOf(target),
-  ...groups.flatMap(({ candidates }) => candidates.map(({ endpoint }) => endpoint.subject)),
+  `${isOnThisMachine(target) ? hostname() : ''} ${originOf(target)}`,
+  ...groups
+    .flatMap(({ candidates }) => candidates)
+    .map(({ endpoint: { host, subject } }) => `${isOwnMachine(host) ? hostname() : ''} ${subject}`),
 ];
 
 /** Shows in a store that a restore is writing to a target, until it is disposed of. The store may refuse that. */

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isRediscueError } from '../../../common/errors/errors.ts';
+import { restoreCommand } from '../../../common/redis/restore-commands.ts';
 import { type Command, encodeCommands, RedisError, type Reply } from '../../../redis/index.ts';
 import { copiesOf, dumpOf, maxCopyBytes } from '../../keys/change/copies.ts';
 import { restoring } from '../../keys/change/restoring.ts';
@@ -160,7 +161,7 @@ export class Overwriter {
     const now = Date.now();
     for (const [delivery, some] of Map.groupBy(late, ({ write }) => this.#late.earlier(write).delivery)) {
       const commands = some.flatMap(({ write: { key }, value, leftMs }) =>
-        value === null ? [['UNLINK', key]] : restoring(key, value, leftMs, now, true),
+        value === null ? [[restoreCommand.unlink, key]] : restoring(key, value, leftMs, now, true),
       );
       await this.#late.keep(encodeCommands([['SELECT', String(some[0]?.write.db)], ...commands]), delivery);
     }

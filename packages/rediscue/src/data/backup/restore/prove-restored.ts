@@ -31,8 +31,7 @@ export type Counts = readonly (WriteCounts | null)[];
 
 interface ProofRequest extends Restored {
   destinations: readonly Destination[];
-  /** The servers' counts before they were emptied, and after. */
-  before: Counts;
+  /** The servers' counts once they were emptied. */
   emptied: Counts;
   /** Programs are known to have written to them. */
   hasOtherKeys: boolean;
@@ -101,11 +100,11 @@ export async function evictedSince(
 }
 
 /** Whether other programs explain that the data is another one. */
-async function areWrittenTo({ destinations, before, hasOtherKeys, signal }: ProofRequest): Promise<Answer> {
+async function areWrittenTo({ destinations, emptied, hasOtherKeys, signal }: ProofRequest): Promise<Answer> {
   if (hasOtherKeys) return answerBy(true);
   const now = await readCounts(destinations, signal);
   const answers = destinations.map(({ writer, server }, index) => {
-    const [first, last] = [before[index], now[index]];
+    const [first, last] = [emptied[index], now[index]];
     if (!first || !last) return unknown(`${server} doesn't count writes`);
     return answerBy(
       last.commands - writer.ordinaryWrites > first.commands || Number(last.blocked) < Number(first.blocked),

@@ -41,12 +41,12 @@ export const saveCurrentData = ({
     const follow = (shard: number) => gap.follow(shard);
     const onProgress = () => undefined;
     const manifest = await createBackup({ target, store, encrypt, incident: true, follow, onProgress, signal });
-    await gap.noteCopy(manifest);
+    const readable = { store, decrypt: keys === null ? null : await createDecryption(keys) };
+    await gap.noteCopy(manifest, readable);
     const { id } = manifest;
     const [newer] = manifest.shards.flatMap(({ notAnalysed }) => notAnalysed ?? []);
     if (isForUndo && newer) throw gapErrors.noWayBack({ server: target.fact.name, why: newer.why, id });
     if (safety === null) return id;
-    const readable = { store, decrypt: keys === null ? null : await createDecryption(keys) };
     const backup = await findBackup(store, id, signal);
     await verifyWithAnyProgram(
       { ...safety, readable, backup, onStep: () => undefined, signal },

@@ -1,6 +1,7 @@
 import { totalmem } from 'node:os';
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
 import { freeMemory } from '../../../common/os/memory.ts';
+import { mebibyte } from '../../../common/text/bytes.ts';
 import { dataSizeIn, infoNumber, sumOfReported } from '../../../facts/servers/info.ts';
 import { parseInfo } from '../../../redis/index.ts';
 import { SnapshotReader } from '../../../redis/rdb/index.ts';
@@ -16,10 +17,14 @@ interface Room {
   limit: 'maxmemory' | 'machine';
   /** The eviction policy: `noeviction`, `allkeys-lru` and others. */
   policy: string;
+  /** The memory that a server goes on using. */
+  keptBytes?: number;
 }
 
 /** There is less memory than the keys of a backup need. */
-export interface Shortage extends Room {
+export interface Shortage extends Omit<Room, 'keptBytes'> {
+  /** A `maxmemory` for each primary that would be enough. */
+  neededLimit?: number;
   /** The total memory use of the backup's source server; null if the backup doesn't record it. */
   usedBytes: number | null;
 }
@@ -55,7 +60,7 @@ export async function shortageBeside(
   const bytes = sumOf(rooms);
   return smallest === undefined || neededBytes <= bytes
     ? null
-    : { ...smallest, bytes: Math.max(0, bytes), usedBytes: null };
+    : { ...describeShortage(rooms, smallest, neededBytes), usedBytes: null };
 }
 
 /** Per primary. Empty if one doesn't say. */
@@ -77,6 +82,17 @@ async function roomsOf(
 const smallestOf = (rooms: readonly Room[]): Room | undefined => rooms.toSorted((a, b) => a.bytes - b.bytes)[0];
 const sumOf = (rooms: readonly Room[]): number => rooms.reduce((sum, room) => sum + room.bytes, 0);
 
+/** With a quarter to spare, because shards differ and apps write. */
+function describeShortage(
+  rooms: readonly Room[],
+  { limit, policy }: Room,
+  neededBytes: number,
+): Omit<Shortage, 'usedBytes'> {
+  const keptBytes = Math.max(...rooms.map((room) => room.keptBytes ?? emptyServerBytes));
+  const neededLimit = Math.ceil((1.25 * (keptBytes + neededBytes / rooms.length)) / mebibyte) * mebibyte;
+  return { bytes: Math.max(0, sumOf(rooms)), limit, policy, neededLimit };
+}
+
 async function shortageIn(
   rooms: readonly Room[],
   readable: ReadableStore,
@@ -90,7 +106,7 @@ async function shortageIn(
   // That server also used memory for its clients and replicas. Only if this is too much, the keys are worth counting.
   if ((usedBytes ?? maxBytesFor(manifest)) <= bytes || !(await needMore(bytes, readable, manifest, signal)))
     return null;
-  return { ...smallest, bytes: Math.max(0, bytes), usedBytes };
+  return { ...describeShortage(rooms, smallest, usedBytes ?? maxBytesFor(manifest)), usedBytes };
 }
 
 /** A server's memory use without any keys. */
@@ -110,6 +126,7 @@ function roomOf(info: ReadonlyMap<string, string>, host: string, kept: number): 
     bytes: Math.min(setting, machine),
     limit: setting <= machine ? 'maxmemory' : 'machine',
     policy: info.get('maxmemory_policy') ?? 'noeviction',
+    keptBytes: kept,
   };
 }
 

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { restoreCommand } from '../../../common/redis/restore-commands.ts';
 import { type Command, RedisError, type Reply } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { keysErrors } from '../../keys/errors.ts';
@@ -38,7 +39,7 @@ const comparisonWeight = ({ bytes }: RestoredName): number => weightOf(4, bytes)
 export async function deleteNames(names: Names, servers: Servers, late: LateWrites | null): Promise<number> {
   let deleted = 0;
   if (late !== null) {
-    const unlinks = names.map(({ db, key }) => ({ db, key, command: ['UNLINK', key] }));
+    const unlinks = names.map(({ db, key }) => ({ db, key, command: [restoreCommand.unlink, key] }));
     await overwriteKeys(unlinks, servers, late, (_, reply, server) => {
       if (reply instanceof RedisError) throw keysErrors.refused({ server, reply: reply.text });
       deleted += Number(reply);

@@ -1,5 +1,7 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
+import { printable } from '../../../common/text/printable.ts';
 import { openServer } from '../../../diagnose/sources/probes/open-server.ts';
+import { isAbove } from '../../../facts/servers/info.ts';
 import { type Command, ignoresSelect, RedisError } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
@@ -59,7 +61,10 @@ export interface RestoredData extends Proof {
   expired: number;
   /** The data that the server couldn't store. */
   losses?: Loss[];
+  /** Values that programs wrote meanwhile, and that were replaced without a copy. */
+  lostWrites?: number;
   strayKeys?: StrayKeys;
+  createdIndexes?: string[];
 }
 
 const answerMs = 60_000;
@@ -109,7 +114,6 @@ export async function restoreToServer({
     await assertMayReplace(destinations, signal);
     await gap?.assertSaved(destinations);
     const before = await readCounts(destinations, signal);
-    const hasOtherKeys = isEmpty && (await readCurrentData(target, signal)).keys !== 0;
     onProgress({ step: 'deleting the current data', keys: 0 });
     for (const [index, destination] of destinations.entries()) {
       const { connection, writer } = destination;
@@ -125,8 +129,6 @@ export async function restoreToServer({
       // If this is refused, the comparison finds the remaining libraries.
       await connection.call(['FUNCTION', 'FLUSH'], { timeoutMs: answerMs, signal });
     }
-    // Until now, a full cache has evicted its old keys.
-    const emptied = await readCounts(destinations, signal);
     const mayLackIndexes = !keepsIndexes && indexes.length + planned.samples.searchIndexes > 0;
     if (transfer.isUntried || mayLackIndexes) transfer = await planTransfer(planned);
     await loadLibraries(destinations, transfer, signal);
@@ -135,6 +137,10 @@ export async function restoreToServer({
       destinations.map((each) => askOf(each, signal)),
       transfer.losses,
     );
+    // Until now, a full cache has evicted its old keys, and we have sent commands that look like those of an app.
+    const emptied = await readCounts(destinations, signal);
+    const mayHaveOthers = isEmpty || emptied.some((each, index) => each?.commands !== before[index]?.commands);
+    const hasOtherKeys = mayHaveOthers && isAbove((await readCurrentData(target, signal)).keys ?? undefined, 0);
     const written = () => destinations.reduce((keys, { writer }) => keys + writer.written, 0);
     const expiries: number[] = [];
     const place = ({ key, db, expiresAt }: KeyRecord): Placement | null => {
@@ -158,18 +164,20 @@ export async function restoreToServer({
       target,
       transfer,
       destinations,
-      before,
       emptied,
       hasOtherKeys,
       expiries,
     });
     const { losses } = transfer;
+    const lostWrites = destinations.reduce((sum, { writer }) => sum + writer.lostWrites, 0);
     const strayKeys = strayDocument(await findStrays(readable, manifest, signal));
     return {
       keys: (await readCurrentData(target, signal)).keys ?? written(),
       expired,
       ...proof,
       ...(losses.length > 0 && { losses }),
+      ...(transfer.indexes.length > 0 && { createdIndexes: transfer.indexes.map(({ name }) => printable(name)) }),
+      ...(lostWrites > 0 && { lostWrites }),
       ...(strayKeys !== null && { strayKeys }),
     };
   } catch (error) {

@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { dayMs } from '../../../common/time/duration.ts';
-import { type Command, type Connection, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
+import { type Command, type Connection, encodeCommands, RedisError, type Reply, slotOf } from '../../../redis/index.ts';
 import type { KeyRecord } from '../../../redis/rdb/index.ts';
+import { dumpOf } from '../../keys/change/copies.ts';
+import { restoring } from '../../keys/change/restoring.ts';
 import { bytesOf, isFullBatch } from '../../keys/pace/batches.ts';
 import { type Ask, commandWeight, Pacer } from '../../keys/pace/pacer.ts';
 import { backupErrors } from '../errors.ts';
@@ -53,6 +55,10 @@ export class KeyWriter {
   /** Replaces what programs have written to an emptied server, once it is saved. */
   #collider: Overwriter | null = null;
   readonly #collisions: Overwrite[] = [];
+  #late: LateWrites | null = null;
+  #hasDump = true;
+  /** Commands that bring back what programs had written to keys that were then built with ordinary commands. */
+  readonly #cleared: Command[] = [];
   #drafts = 0;
   #bytes = 0;
   #database = 0;
@@ -64,6 +70,8 @@ export class KeyWriter {
   left = 0;
   /** Commands that the server's statistics can't distinguish from the writes of other programs. */
   ordinaryWrites = 0;
+  /** So many such values are gone, because the server refuses DUMP. */
+  lostWrites = 0;
   onKeys: OnKeys | undefined;
 
   constructor(connection: Connection, server: string, signal: AbortSignal) {
@@ -82,6 +90,7 @@ export class KeyWriter {
   saveCollisions(late: LateWrites): void {
     const pacer = Pacer.on(this.#connection, { timeoutMs: answerMs, signal: this.#signal });
     this.#connection.allow(wholeValues);
+    this.#late = late;
     this.#collider = new Overwriter(pacer, this.#server, late);
   }
 
@@ -118,7 +127,7 @@ export class KeyWriter {
     this.#select(database);
     const isDraft = mode !== 'emptied';
     const key = isDraft ? draftName(name) : name;
-    if (!isDraft) this.#push(['DEL', key], this.#countWritten);
+    if (!isDraft) this.#clearKey({ db: database, key });
     let count = 0;
     let hasFieldTtls = false;
     const commands = valueCommands(type, key, dump, dialect);
@@ -179,7 +188,7 @@ export class KeyWriter {
       this.#bytes = 0;
     }
     while (this.#underWay.length >= maxInFlight) await this.#underWay.shift();
-    if (this.#collisions.length >= batch.commands) await this.#settle();
+    if (this.#collisions.length >= batch.commands || this.#cleared.length > 0) await this.#settle();
   }
 
   async finish(): Promise<void> {
@@ -200,9 +209,25 @@ export class KeyWriter {
   /** Waits for all replies, and replaces the keys that programs have written first. */
   async #settle(): Promise<void> {
     for (let next = this.#underWay.shift(); next !== undefined; next = this.#underWay.shift()) await next;
+    if (this.#cleared.length > 0) await this.#late?.keep(encodeCommands(this.#cleared.splice(0)), 'unsent');
     if (this.#collisions.length === 0) return;
     await this.#collider?.write(this.#collisions.splice(0));
     this.#commands.unshift(['SELECT', String(this.#database)]);
+  }
+
+  /** Before a value is built in an emptied server. A program may have written that key first. */
+  #clearKey({ db, key }: KeyName): void {
+    const old: Reply[] = [];
+    const late = this.#late;
+    if (late && this.#hasDump) for (const command of dumpOf(key)) this.#push(command, (reply) => old.push(reply));
+    this.#push(['DEL', key], (reply) => {
+      this.#countWritten(reply);
+      const [leftMs, value] = old;
+      if (value instanceof RedisError) this.#hasDump = false;
+      if (late === null || reply !== 1) return;
+      if (!Buffer.isBuffer(value)) this.lostWrites += 1;
+      else this.#cleared.push(['SELECT', String(db)], ...restoring(key, value, Number(leftMs) || -1, Date.now(), true));
+    });
   }
 
   #noteCollision(commands: readonly Command[], index: number): void {

@@ -7,7 +7,7 @@ import { type Ask, ConnectionLost, parseConfig, parseInfo, RedisError } from '..
 import type { Target } from '../../../redis/target/index.ts';
 import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { backupErrors } from '../errors.ts';
-import { diskOf, type ServerDisk } from '../server-disk.ts';
+import { diskOf, estimateSnapshot } from '../server-disk.ts';
 import { askPrimaries, type PrimaryAnswer } from './ask-primaries.ts';
 import { sourceErrors, userOf } from './errors.ts';
 import { type Candidate, groupOf, type SourceGroup } from './source-group.ts';
@@ -129,13 +129,4 @@ export async function objectionToSync(
     if (signal.aborted || !(error instanceof ConnectionLost)) throw error;
   }
   return null;
-}
-
-/** An empty snapshot has less. */
-const tellingBytes = 1024;
-
-/** How well the data compresses is only known from an earlier snapshot with much of it. */
-function estimateSnapshot({ lastBytes, grownBytes }: ServerDisk, info: ReadonlyMap<string, string>): number {
-  const isTelling = lastBytes !== null && lastBytes > tellingBytes && grownBytes <= 4 * lastBytes;
-  return isTelling ? grownBytes || lastBytes : sumOfReported(info, 'used_memory_dataset');
 }

@@ -1,3 +1,4 @@
+import { restoreCommand } from '../../../common/redis/restore-commands.ts';
 import type { Command } from '../../../redis/index.ts';
 import { recopyBytes } from '../change/newest-copies.ts';
 import { bytesOf } from '../pace/batches.ts';
@@ -26,14 +27,16 @@ export class ExistingKeys {
     const name = nameOf(words);
     const isCopy = name === 'RESTORE' && words.some(isReplace);
     // Before Redis 5.0, a copy has a second record, for its expiry.
-    if (!isCopy && name !== 'PEXPIREAT') return command;
+    // It says that the key was missing when it was to be saved.
+    const isAbsence = String(words[0]) === restoreCommand.unlink;
+    if (!isCopy && !isAbsence && name !== 'PEXPIREAT') return command;
     const key = `${this.#database} ${Buffer.from(words[1] ?? '').toString('latin1')}`;
     const first = this.#newer.get(key) ?? this.#older.get(key);
     if (first !== undefined) {
       await flush();
       return this.#refused.has(first) ? null : command;
     }
-    if (!isCopy) return command;
+    if (!isCopy) return isAbsence ? null : command;
     const harmless = { ...command, words: words.filter((word, index) => !isReplace(word, index)) };
     this.#harmless.add(harmless);
     this.#newer.set(key, harmless);

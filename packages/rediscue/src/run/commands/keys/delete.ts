@@ -1,9 +1,11 @@
 import type { Context } from '../../../common/command/context.ts';
 import { errors } from '../../../common/errors/errors.ts';
+import { grantFor } from '../../../data/group/missing-right.ts';
 import { prepareFor } from '../../../data/keys/change/kept-file.ts';
 import type { DeleteResult } from '../../../data/keys/index.ts';
 import { performStep } from '../../engine/single-step.ts';
 import { mayChangeData } from '../../guard/consent.ts';
+import { allOf, noteOf } from '../../harms/verdict.ts';
 import { type DeletedKeys, deleteKeysStep } from '../../operations/delete-keys.ts';
 import { type ChangedKeys, type KeysChange, matchedBy } from './matched.ts';
 
@@ -44,5 +46,6 @@ export async function deleteMatching(request: DeleteRequest, context: Context): 
     context,
   );
   const { isSaved, ...deleted } = data as unknown as DeletedKeys;
-  return { document: { ...about, ...deleted, kept: isSaved ? keep : null, run: id }, matched, verdict };
+  const document = { ...about, ...deleted, kept: isSaved ? keep : null, run: id };
+  return { document, matched, verdict: allOf(verdict, noteOf(grantFor(deleted.firstFailure ?? '', target))) };
 }

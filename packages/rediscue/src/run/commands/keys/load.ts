@@ -6,6 +6,7 @@ import { errors } from '../../../common/errors/errors.ts';
 import { plural } from '../../../common/text/plural.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
 import { askPrimaries } from '../../../data/backup/sources/ask-primaries.ts';
+import { grantFor } from '../../../data/group/missing-right.ts';
 import { presentName } from '../../../data/keys/change/kept-file.ts';
 import { assertFile } from '../../../data/keys/file.ts';
 import { grouped, keysErrors, type Lockout, loadCommands, planOf } from '../../../data/keys/index.ts';
@@ -16,7 +17,7 @@ import { runErrors } from '../../contract/errors.ts';
 import { watchChange } from '../../guard/after.ts';
 import type { Expected } from '../../guard/expected.ts';
 import { evictionFor } from '../../harms/harms.ts';
-import { allOf, type Verdict } from '../../harms/verdict.ts';
+import { allOf, noteOf, type Verdict } from '../../harms/verdict.ts';
 import { readRuns, runsOf } from '../../journal/records.ts';
 import { withPrimaries } from '../../keys/primaries.ts';
 import { writeToGroup } from '../../keys/same-group.ts';
@@ -88,7 +89,7 @@ export async function loadFile(request: LoadRequest, context: Context): Promise<
   const { result, unchecked } = await writeToGroup({ target, signal }, () =>
     load(content(), name, target, lockout, request, signal),
   );
-  const verdict = allOf(await judge(), { harms: [], notes: unchecked === null ? [] : [unchecked] });
+  const verdict = allOf(await judge(), noteOf(unchecked), noteOf(grantFor(result.failures[0]?.why ?? '', target)));
   return { document: { schema: 1, ...result, loaded: true }, verdict };
 }
 

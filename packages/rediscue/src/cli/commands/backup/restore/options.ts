@@ -58,7 +58,12 @@ export const restoreOptions = {
     what: "With --keys: rename the restored keys. With 'restored:', 'cart:*' becomes 'restored:*'.",
   },
   overwrite: { type: 'boolean', what: 'With --keys or --db: replace keys that exist.' },
-  'accept-data-loss': { type: 'boolean', what: 'With --to: restore even if `maxmemory` is too low for the data.' },
+  'accept-data-loss': {
+    type: 'boolean',
+    what:
+      'With --to: go on even if memory or disk is too small, or if the last writes of your app or search indexes ' +
+      "can't be kept.",
+  },
   ...scratchOptions,
   'safety-server': {
     type: 'string',

@@ -20,7 +20,7 @@ import type { RestoredKeys } from '../../../../run/commands/restore/some-keys.ts
 import type { RestoredFolders } from '../../../../run/commands/restore/to-folder.ts';
 import type { RestoredServer } from '../../../../run/commands/restore/to-server.ts';
 import { lateWritesFailure, lateWritesNotes } from '../../../../run/keys/late-writes.ts';
-import { collisionLines, shortfallsOf } from '../../../../run/keys/restored-whole.ts';
+import { aftermathLines, shortfallsOf } from '../../../../run/keys/restored-whole.ts';
 import { shrunkWarning } from '../shrunk-warning.ts';
 
 export function planText(plan: RestorePlan): string {
@@ -149,7 +149,7 @@ function serverLines(
     ...(expired === 0 ? [] : [`${plural(expired, 'key')} of the backup had expired since then.`]),
     ...(missing ? [`These programs have deleted ${plural(missing, 'key')} of the backup again.`] : []),
     ...(kept === null ? [] : [`The old data is in backup ${kept}.`]),
-    ...collisionLines(restored),
+    ...aftermathLines(restored),
     ...undoLine(undoId),
     ...source.notes,
   ];
