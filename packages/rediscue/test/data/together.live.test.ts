@@ -13,6 +13,7 @@ import {
   World,
 } from '../../../../testbed/index.ts';
 import { rediscue, runCommand } from '../run.ts';
+import { startWithModule } from './with-modules.ts';
 
 let world: World;
 let folder: string;
@@ -107,10 +108,11 @@ describe('while an app writes', () => {
     expect([...(await logOf(server)), ...after]).toEqual(upTo(count));
   });
 
-  test("a value that it writes before the backup's arrives is saved", async () => {
+  test.each(['+restore', '-restore'])("a value that it writes before the backup's is saved (%s)", async (rule) => {
     const [server, other] = [await startServer(world), await startServer(world)];
     await fill(server, 100_000);
     await run('backup', 'create', urlOf(server));
+    await server.call('ACL', 'SETUSER', 'default', rule);
     const script = "local n = 0 for i = 1, 100000, 50 do n = n + redis.call('setnx', 'cart:' .. i, 'new') end return n";
     let written = 0;
     const write = async () => {
@@ -161,9 +163,21 @@ describe('while an app writes', () => {
     const stop = await keepWriting(server);
     expect(await run(...restoreTo(urlOf(server)))).toEqual(ends(3, 'backup/writes-unsaved'));
     expect((await logOf(server))[0]).toBe(1);
-    expect(await run(...restoreTo(urlOf(server), '--accept-data-loss'))).toEqual(ends(0, 'Restored'));
+    expect(await run(...restoreTo(urlOf(server), '--accept-data-loss'))).toEqual(ends(0, 'lacks the last writes'));
     await stop();
     expect(await run(...restoreTo(urlOf(server)))).toEqual(ends(0, 'All data matches'));
+  });
+
+  test('one that counts no commands either is compared with its copy', async () => {
+    const { server, url } = await startWithModule(world, ([, word]) =>
+      word === 'commandstats' ? ['INFO', 'cpu'] : null,
+    );
+    await fill(server, 10);
+    await run('backup', 'create', url);
+    const stop = await keepWriting(server);
+    expect(await run(...restoreTo(url))).toEqual(ends(3, 'programs write to it'));
+    await stop();
+    expect(await run(...restoreTo(url))).toEqual(ends(0, 'All data matches'));
   });
 
   test("and --overwrite leaves a key there that it can't save", async () => {

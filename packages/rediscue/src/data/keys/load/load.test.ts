@@ -62,3 +62,13 @@ it('also if the same database is selected again in between', async () => {
   );
   expect(sent.filter((each) => each.endsWith('REPLACE'))).toEqual(['RESTORE key 0 b REPLACE']);
 });
+
+it('deletes no key because it was missing when a restore wanted to save it', async () => {
+  const sent: string[] = [];
+  const once: LiveServer['once'] = async (commands: readonly Command[]) =>
+    commands.map((words) => sent.push(words.join(' ')));
+  const only = { server: { once } as LiveServer, slots: null };
+  const file = Readable.from([Buffer.from('unLINK newer\nUNLINK meant\n')]);
+  await loadCommands(file, [only], new AbortController().signal, () => undefined);
+  expect(sent).toEqual(['UNLINK meant']);
+});
