@@ -22,6 +22,17 @@ test('of several candidates, the operator takes the one that they mean', () => {
   expect(findWayOn(candidates, command, 'bbbbbb')?.command).toBe('rediscue backup restore bbbbbb --yes');
 });
 
+test('a replica is left for the primary that it names', () => {
+  const refusal = 'error: h:1 is a replica\nUse the URL of its primary, which it knows as h:2.\n';
+  expect(findWayOn(refusal, `${command} --to redis://h:1`)).toMatchObject({ command: `${command} --to redis://h:2` });
+});
+
+test('a flag comes before the command that was just refused', () => {
+  const refusal = 'To try it anyway, add --accept-data-loss.\n  Try again:    rediscue undo restore-backup-1\n';
+  const undo = 'rediscue undo restore-backup-1 --yes';
+  expect(findWayOn(refusal, undo)?.command).toBe(`${undo} --accept-data-loss`);
+});
+
 test.each([
   'The user needs +select.',
   'Make a user: ACL SETUSER backup on >… +psync',

@@ -31,11 +31,20 @@ export const confirm = (line: string): string =>
     ? `${line} --yes`
     : line;
 
+/** After a failover, the operator puts the primary's address into `.env` and into the command. */
+function moveToPrimary(refusal: string, command: string): WayOn | null {
+  const [, from, to] = /(\S+:\d+) is a replica.*which it knows as (\S+:\d+)/s.exec(refusal) ?? [];
+  if (from === undefined || to === undefined) return null;
+  return { forServers: [], lines: [`sed -i 's/${from}/${to}/' .env`], command: command.replaceAll(from, to) };
+}
+
 /**
  * What `refusal` offers after `command`, or null. Of several offers, the operator takes one that keeps the data, and
  * the candidate that contains `wanted`. An undo is a way back, unless an undo was refused.
  */
 export function findWayOn(refusal: string, command: string, wanted?: string): WayOn | null {
+  const moved = moveToPrimary(refusal, command);
+  if (moved !== null) return moved;
   const forServers = commandsIn(refusal, '(?:ACL SETUSER|CONFIG SET)').map((line) => line.replace(/\.$/, ''));
   const lines = commandsIn(refusal.replaceAll(/To save now: .*/g, ''), '(?:redis|valkey)-cli');
   const flags = [...refusal.matchAll(/\b(?:add|with)\s+`?(--set [\w-]+=\w+|--[a-z][\w-]+)/gi)]
@@ -44,7 +53,9 @@ export function findWayOn(refusal: string, command: string, wanted?: string): Wa
   const printed = commandsIn(refusal, 'rediscue').filter(
     (line) => !onlyReads(line) && (isUndo(command) || !isUndo(line)),
   );
-  const offers = [...printed, ...flags];
+  // The command that was just refused is worth a try only if nothing else is offered.
+  const others = [...printed, ...flags].filter((line) => confirm(line) !== command);
+  const offers = others.length > 0 ? others : printed;
   const safe = offers.filter((line) => !losesData(line));
   const again = forServers.length + lines.length > 0 ? command : undefined;
   const next = safe.find((line) => wanted && line.includes(wanted)) ?? safe[0] ?? again ?? offers[0];
