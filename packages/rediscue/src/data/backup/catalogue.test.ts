@@ -165,3 +165,15 @@ it("lists the other backups if one is out of reach, but doesn't take an older on
   symlinkSync(join('private', young), join(world.folder, young));
   expect(await without('private', list)).toMatchObject({ damaged: [{ id: young }] });
 });
+
+it("asks after a marked drop of keys, but not after a queue's backlog", async () => {
+  const storeDays = (target: string, counts: number[]) =>
+    counts.map((keys, day) => {
+      const databases = [{ database: 0, keys, expiring: 0, types: {} }];
+      return storeBackup(world.folder, counts.length - day, { target, parts: [keys], databases });
+    });
+  const queue = storeDays('redis://queue:6379', [300, 300, 700, 300, 300]);
+  storeDays('redis://shop:6379', [700, 700, 700, 300, 300]);
+  expect(await toRestore('redis://queue:6379')).toBe(queue.at(-1));
+  await expect(toRestore('redis://shop:6379')).rejects.toMatchObject({ code: 'backup/which-latest' });
+});
