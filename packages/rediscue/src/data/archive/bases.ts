@@ -68,6 +68,11 @@ export class Bases {
     return [manifestOf(id), ...[...shards, ...extras].map(({ file }) => file)].every((name) => names.has(name));
   }
 
+  /** Whether a backup leads to what the followers have stored last. False if the store doesn't say. */
+  async covers(followers: readonly Follower[], signal: AbortSignal): Promise<boolean> {
+    return (await this.#latest(followers, signal).catch(() => 0)) > 0;
+  }
+
   async run(followers: readonly Follower[], signal: AbortSignal): Promise<void> {
     const { target, store, encrypt, everyMs, onBackup, onTrouble, onWorks } = this.#options;
     let retryMs = retry.firstMs;

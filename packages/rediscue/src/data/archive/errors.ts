@@ -15,6 +15,10 @@ interface NotStored {
   store: string;
   unreadBytes?: number;
   disconnectedFrom?: string;
+  /** It was waiting for a replica of this primary. */
+  lacksReplica?: string;
+  /** It was stopped after a gap, before its new backup. */
+  lacksBackup?: boolean;
   silent?: { server: string; since: Date; isUnlinked?: boolean };
 }
 
@@ -23,6 +27,20 @@ interface Uncovered {
   store: string;
   covered: string | null;
   lacksShard?: boolean;
+}
+
+const replicaHint = 'Start or fix a replica. Find the cause: rediscue diagnose';
+
+function describeUnsaved({
+  unreadBytes,
+  disconnectedFrom,
+  lacksReplica,
+  lacksBackup,
+}: Omit<NotStored, 'store'>): string {
+  if (lacksBackup) return ': the archive has a gap, and no backup after it yet';
+  if (lacksReplica) return `: ${lacksReplica} has min-replicas-to-write, and no replica that the archive can read from`;
+  if (disconnectedFrom) return `: the archive was disconnected from ${disconnectedFrom}, which is running`;
+  return unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`;
 }
 
 export const archiveErrors = defineErrors({
@@ -37,18 +55,16 @@ export const archiveErrors = defineErrors({
     code: 'archive/not-stored',
     exit: 3,
     when: "`rediscue archive` was stopped, but the last writes couldn't be saved, or may be missing.",
-    say: ({ store, unreadBytes, disconnectedFrom, silent }: NotStored) =>
+    say: ({ store, silent, ...cause }: NotStored) =>
       silent
         ? `${store} may lack the writes after ${zonedTime(silent.since)}: ` +
           (silent.isUnlinked
             ? `${silent.server} is a replica that has lost its primary`
             : `${silent.server} doesn't answer, and didn't announce a shutdown`)
-        : `can't save the last writes to ${store}` +
-          (disconnectedFrom === undefined
-            ? ''
-            : `: the archive was disconnected from ${disconnectedFrom}, which is running`) +
-          (unreadBytes === undefined ? '' : `: at least ${bytes(unreadBytes)} didn't arrive from the server in time`),
-    hint: 'Run `rediscue archive` again soon: while the server still has these writes, nothing is lost.',
+        : `can't save the last writes to ${store}${describeUnsaved(cause)}`,
+    hint: ({ lacksReplica }: NotStored) =>
+      `${lacksReplica ? `${replicaHint}\n` : ''}Run \`rediscue archive\` again soon: while the server still has ` +
+      'these writes, nothing is lost.',
   },
   needsRights: {
     code: 'archive/needs-rights',
@@ -67,8 +83,8 @@ export const archiveErrors = defineErrors({
       `${server} has min-replicas-to-write, so the archive has to read from a replica. ` +
       (replicas === 0
         ? 'None is connected that this machine can reach'
-        : "None of them is read-only, up to date and open to the archive's user"),
-    hint: 'Start or fix a replica. Find the cause: rediscue diagnose',
+        : "None of them is read-only, has the primary's keys and is open to the archive's user"),
+    hint: replicaHint,
   },
   notCovered: {
     code: 'archive/not-covered',

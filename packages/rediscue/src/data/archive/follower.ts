@@ -199,13 +199,14 @@ export class Follower {
     if (account === null) return;
     const { server } = account;
     const store = this.#options.store.address;
-    if (account.is === 'disconnected') throw archiveErrors.notStored({ store, disconnectedFrom: server });
+    const waiting = this.#waiting && { lacksReplica: this.#waiting.primary.subject };
+    if (account.is === 'disconnected') throw archiveErrors.notStored({ store, disconnectedFrom: server, ...waiting });
     if (account.is !== 'read') {
       const silent = { server, since: new Date(this.#heardAt), isUnlinked: account.is === 'unlinked' };
       throw archiveErrors.notStored({ store, silent });
     }
     const unreadBytes = account.offset - this.#stored;
-    if (unreadBytes > 0) throw archiveErrors.notStored({ store, unreadBytes });
+    if (unreadBytes > 0) throw archiveErrors.notStored({ store, unreadBytes, ...waiting });
     if (account.unchecked !== null) this.#options.onUnchecked(server, account.unchecked, this.#heardAt);
   }
 

@@ -10,6 +10,7 @@ import {
   startCluster,
   startReplicated,
   startSentinels,
+  startServer,
   World,
 } from '../../../../../testbed/index.ts';
 import { listBackups } from '../backup/catalogue.ts';
@@ -30,6 +31,7 @@ async function archivedGroup(world: World, by: string) {
   const group = await startSentinels(world, { sentinels: 1, quorum: 1, lines: patientSentinels, ...servers });
   const [{ primary }, [replica], [sentinel]] = [group, group.replicas as [Server], group.sentinels as [Server]];
   await primary.call('SET', 'first', '1');
+  await eventually('the replica has the key', () => replica.call('GET', 'first'));
   for (const server of [primary, replica])
     await server.call('ACL', 'SETUSER', 'narrow', 'on', '>secret', '+ping', '+info', '+replconf', '+psync');
   const login = by === 'a narrow user' ? 'narrow:secret@' : '';
@@ -77,6 +79,21 @@ it("fails at a stop if it can't get the writes of the new primary", { timeout },
   const { backups } = await listBackups(archive.store, signal);
   const span = { from: new Date(0), until: new Date((await archivedSpan(readable, backups, signal))?.until ?? 0) };
   expect(Number((await completenessOf(readable, backups, span, signal)).completeUntil)).toBeLessThanOrEqual(writtenAt);
+});
+
+it('fails at a stop after a gap, unless its new backup is made', { timeout }, async () => {
+  await using world = new World();
+  const server = await startServer(world, { config });
+  await server.call('SET', 'first', '1');
+  const archive = await startArchive(world, server.port);
+  await archive.seen('backup');
+  // The stream goes on at once, and a snapshot has to wait.
+  await server.call('CONFIG', 'SET', 'repl-diskless-sync-delay', '60');
+  await server.call('DEBUG', 'CHANGE-REPL-ID');
+  await server.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await archive.seen('following', 2);
+  await server.call('SET', 'order', '1');
+  await expect(archive.end()).rejects.toThrow('no backup after it yet');
 });
 
 it.for(ways)('leaves a primary that hangs and is replaced, by %s', { timeout }, async (by) => {
@@ -133,6 +150,18 @@ it('leaves a primary that gets min-replicas-to-write, and waits for a replica', 
   await primary.call('SET', 'last', '1');
   await archive.end();
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(primary)).contents);
+});
+
+it('says at a stop that it had no replica to read from', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: limited, replica: limited });
+  await eventually('it takes writes', () => primary.call('SET', 'first', '1').catch(() => false));
+  const archive = await startArchive(world, primary.port);
+  await replicas[0]?.call('CONFIG', 'SET', 'replica-read-only', 'no');
+  await replicas[0]?.call('CLIENT', 'KILL', 'TYPE', 'replica');
+  await eventually('it waits', () => JSON.stringify(archive.events).includes('archive/no-replica'));
+  await primary.call('SET', 'last', '1');
+  await expect(archive.end()).rejects.toThrow('no replica that the archive can read from');
 });
 
 it("fails at a stop if its replica hangs, and lacks the primary's writes", { timeout }, async () => {

@@ -112,6 +112,7 @@ async function keepGroups(
     onTrouble: (error) => attempts.failed('backup', error),
     onWorks: () => attempts.works('backup'),
   });
+  let hasGap = false;
   const shards = groups.map((group) => ({ group, slot: group.slots?.[0]?.[0] ?? null }));
   const followers = shards.map(
     ({ group, slot }) =>
@@ -126,6 +127,7 @@ async function keepGroups(
         clock,
         onTimeline: ({ replicationId, offset, continues }, server) => {
           onEvent({ event: 'following', server, replicationId, offset, isContinued: continues !== null });
+          hasGap ||= continues === null && bases.current !== null;
           bases.checkAgain();
         },
         onTrouble: (what, error) => attempts.failed(what, error, slot),
@@ -183,6 +185,8 @@ async function keepGroups(
   clearInterval(reporting);
   clearInterval(checking);
   report();
+  if (failures.length === 0 && signal.aborted && hasGap && !(await bases.covers(followers, givenUp.signal)))
+    throw archiveErrors.notStored({ store: store.address, lacksBackup: true });
   if (failures.length === 0) return (await watching) ?? null;
   throw givenUp.signal.aborted
     ? archiveErrors.notStored({ store: store.address }, { cause: failures[0] })

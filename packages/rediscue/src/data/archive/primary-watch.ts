@@ -83,7 +83,8 @@ export class PrimaryWatch {
   noteInfo(info: Info): void {
     if (info.get('role') !== 'master') return;
     this.#ids = { run: info.get('run_id') ?? this.#ids.run, replication: info.get('master_replid') };
-    if (this.#group.slots === null) this.#noteReplicas(replicasIn(info, this.primary));
+    // One that is still syncing may be promoted before the primary answers again.
+    if (this.#group.slots === null) this.#noteReplicas(replicasIn(info, this.primary, { mayBeSyncing: true }));
     // Sentinels may come later than the archive.
     const hasListeners = isAbove(infoNumber(info, 'pubsub_channels'), 0) && this.#replicas.size > 0;
     if (hasListeners && this.#group.slots === null) this.#group = { ...this.#group, isWatched: true };
@@ -232,8 +233,8 @@ export class PrimaryWatch {
   }
 }
 
-const replicasIn = (info: Info, primary: Endpoint): Endpoint[] =>
+const replicasIn = (info: Info, primary: Endpoint, { mayBeSyncing = false } = {}): Endpoint[] =>
   parseInfoReplicas(info)
-    .filter(({ state }) => state === 'online')
+    .filter(({ state }) => mayBeSyncing || state === 'online')
     .map(({ host, port }) => announcedAt(host, port, primary))
     .filter((replica) => isReachable(replica, primary));
