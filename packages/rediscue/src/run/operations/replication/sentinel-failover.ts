@@ -110,7 +110,7 @@ export const sentinelFailover = defineOperation('sentinel-failover', Input, {
     await resetPriority(input, tools);
     await using _ = { [Symbol.asyncDispose]: () => resetPriority(input, tools) };
     const now = await currentPrimary(watcher, name);
-    if (now !== from) return isStopped ? `${now} is the primary now` : finish(from, now, tools);
+    if (now !== from) return isStopped ? `${now} is the primary now` : await finish(from, now, tools);
     if (isStopped) {
       await untilActive(watcher, tools);
       await refuseReturned(from, tools);
