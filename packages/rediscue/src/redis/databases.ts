@@ -104,7 +104,19 @@ async function inspect(ask: Ask, databases: readonly number[], selected: number)
   return states;
 }
 
-const scanFrom = (cursor: string): Command => ['SCAN', cursor, 'COUNT', '100'];
+/** For a database whose keys the server doesn't count. A key may count twice. Null if SCAN is refused. */
+export async function countByScan(ask: Ask, database: number, selected: number): Promise<number | null> {
+  let [cursor, keys] = ['0', 0];
+  do {
+    const { selection, reply } = (await askEach(ask, [database], scanFrom(cursor, 1000), selected)).get(database) ?? {};
+    if (selection instanceof RedisError || !Array.isArray(reply) || !Array.isArray(reply[1])) return null;
+    keys += reply[1].length;
+    cursor = text(reply[0]) ?? '0';
+  } while (cursor !== '0');
+  return keys;
+}
+
+const scanFrom = (cursor: string, count = 100): Command => ['SCAN', cursor, 'COUNT', String(count)];
 
 const isEmptyPage = (page: Reply): page is Reply[] =>
   Array.isArray(page) && Array.isArray(page[1]) && page[1].length === 0;

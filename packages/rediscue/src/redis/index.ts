@@ -1,6 +1,7 @@
 export { type Command, Connection, ConnectionLost } from './connection.ts';
 export {
   type Ask,
+  countByScan,
   findUsedDatabases,
   hasKeyspaceSection,
   ignoresSelect,

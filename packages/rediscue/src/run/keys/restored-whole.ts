@@ -32,7 +32,7 @@ export const aftermathLines = ({
 
 /** Why it doesn't count as done, apart from what the server can't store. Clauses. */
 export const shortfallsOf = ({ isUncounted, leftWrites, lostWrites, incompleteCopy }: RestoredWhole): string[] => [
-  ...(isUncounted ? ['it is unknown whether the keys have arrived: the user may run neither INFO nor DBSIZE'] : []),
+  ...(isUncounted ? ["it is unknown whether the keys have arrived: INFO, DBSIZE and SCAN don't count them"] : []),
   ...(leftWrites
     ? [
         `programs wrote ${plural(leftWrites, 'key')} of the backup first, and those values stay: ` +

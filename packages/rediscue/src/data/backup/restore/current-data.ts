@@ -1,6 +1,6 @@
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { isErrorOf } from '../../../redis/errors/reply.ts';
-import { type Ask, parseInfo, totalKeys } from '../../../redis/index.ts';
+import { type Ask, countByScan, parseInfo, totalKeys } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 
@@ -24,6 +24,21 @@ export async function readCurrentData(target: Target, signal: AbortSignal): Prom
     present.libraries = Math.max(present.libraries, libraries);
   }
   return present;
+}
+
+/** Counts the keys of servers that don't do so themselves, as Kvrocks. Null if they refuse that too. */
+export async function scanCurrentKeys(target: Target, signal: AbortSignal): Promise<number | null> {
+  let sum = 0;
+  for await (const { ask, usedDatabases } of askPrimaries(target, [['PING']], signal)) {
+    const databases = await usedDatabases();
+    if (databases === null) return null;
+    for (const { database, keys } of databases) {
+      const counted = keys ?? (await countByScan(ask, database, target.fact.database ?? 0));
+      if (counted === null) return null;
+      sum += counted;
+    }
+  }
+  return sum;
 }
 
 /** Managed services leave the number out of INFO. A server that refuses FUNCTION also keeps its libraries. */

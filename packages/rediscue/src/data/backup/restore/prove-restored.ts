@@ -6,7 +6,7 @@ import { type Answer, answerBy, joinAnswers, unknown } from '../../../common/val
 import { replicationErrors } from '../../../redis/replication/errors.ts';
 import { backupErrors } from '../errors.ts';
 import { assertHolds, type Restored } from './check-restored.ts';
-import { readCurrentData } from './current-data.ts';
+import { readCurrentData, scanCurrentKeys } from './current-data.ts';
 import { keysLost } from './losses.ts';
 import { countMissing } from './missing-keys.ts';
 import { type WriteCounts, writeCountsOf } from './other-writers.ts';
@@ -73,7 +73,8 @@ export async function proveRestored(request: ProofRequest): Promise<Proof> {
 
 async function withCount(proof: Proof, request: ProofRequest): Promise<Proof> {
   const { target, transfer, expiries, signal } = request;
-  const { keys } = await readCurrentData(target, signal);
+  const keys =
+    (await readCurrentData(target, signal)).keys ?? (proof.isUnreadable ? await scanCurrentKeys(target, signal) : null);
   if (keys === null) return proof.isUnreadable ? { ...proof, isUncounted: true } : proof;
   // The server's clock may be ahead.
   const aliveAt = Date.now() + minuteMs;
