@@ -59,7 +59,7 @@ export async function applyFix(
   const { folder } = world;
   const before = new Set([...findings.filter(isSerious).map(({ code }) => code), ...(arranged.traces ?? [])]);
   const data = printed && (await DataInUse.begin(world));
-  const pasted = await (printed === null ? edit(arranged, folder) : paste(printed, arranged, folder));
+  const pasted = await (printed === null ? edit(arranged, folder) : pasteAndAccept(printed, arranged, folder));
   // A run may end with the command that makes its change last.
   const lasting = /after a restart: (rediscue config apply .*)/.exec(pasted.output)?.[1];
   if (printed && lasting) await paste({ ...printed, commands: [`${lasting} --yes`] }, arranged, folder);
@@ -159,6 +159,13 @@ async function edit(arranged: Arranged, home: string): Promise<Pasted> {
   ];
   const printed = await runProgram(argv, { folder: project, home, env, through });
   return { output: `${printed?.stdout}${printed?.stderr}`, status: printed?.status ?? null, exported: {} };
+}
+
+/** A repair says what the damage has destroyed, and `--yes` doesn't accept that. A person does. */
+async function pasteAndAccept(printed: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
+  const pasted = await paste(printed, arranged, folder);
+  const accepting = /^If you accept that: ((?:sudo .*)?rediscue run repair-.*)/m.exec(pasted.output)?.[1];
+  return accepting === undefined ? pasted : paste({ ...printed, commands: [accepting] }, arranged, folder);
 }
 
 export async function paste({ commands, text }: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {

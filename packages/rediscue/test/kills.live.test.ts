@@ -179,7 +179,7 @@ it('prune leaves whole backups, and the newest that is proven', { timeout }, asy
     // What the killed one began is swept up; an empty folder may stay of it.
     const isOld = (name: string) => Date.now() - (timeOf(name)?.getTime() ?? 0) > 5 * 86_400_000;
     const left = readdirSync(folder).filter(
-      (name) => name !== '.gitignore' && isOld(name) && readdirSync(join(folder, name)).length > 0,
+      (name) => timeOf(name) !== null && isOld(name) && readdirSync(join(folder, name)).length > 0,
     );
     const weekly = (await listBackups(store, signal)).backups.map((each) => each.manifest.id).filter(isOld);
     expect(left.toSorted()).toEqual(weekly.toSorted());

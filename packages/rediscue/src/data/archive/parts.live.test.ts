@@ -109,6 +109,7 @@ it('restores the time just before the history of a shard broke off', { timeout: 
   await first.call('DEBUG', 'CHANGE-REPL-ID');
   await first.call('CLIENT', 'KILL', 'TYPE', 'replica');
   await archive.seen('following', 3);
+  await archive.seen('backup', 2);
   await archive.end();
   expect(await restored(world, archive.store, { at })).toEqual(contents);
 });
