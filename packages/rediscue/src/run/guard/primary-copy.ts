@@ -14,7 +14,6 @@ import { hasSentinels, WritePause } from '../servers/write-pause.ts';
 
 /** A step that needs longer to stop a server, or to make it a replica, lets the app write meanwhile. */
 const closingMs = 5000;
-const vital = { limitMs: Number.POSITIVE_INFINITY, isVital: true };
 
 const missesWrites = (why: string) => runErrors.failed({ program: 'Saving its last writes', why });
 
@@ -23,7 +22,7 @@ const missesWrites = (why: string) => runErrors.failed({ program: 'Saving its la
  * follow the snapshot in the same file. That is an append-only file at any time, so a kill of Rediscue leaves it whole.
  */
 export class PrimaryCopy implements AsyncDisposable {
-  /** False: nothing keeps the server from acknowledging writes that the file won't have. */
+  /** False: the server can acknowledge writes that the file won't have. It is final after the disposal. */
   isWhole = true;
   readonly #at: RunServer;
   readonly #file: string;
@@ -46,7 +45,7 @@ export class PrimaryCopy implements AsyncDisposable {
     const keys = await saveSnapshot(this.#at.name, file, tools, (replica) => this.#follow(replica));
     if (this.#recording !== null) return keys;
     // Without the stream, only a pause keeps writes from being lost. With Sentinels, a long one causes a failover.
-    this.#pause = await WritePause.begin(this.#at, tools, vital);
+    this.#pause = await WritePause.hold(this.#at);
     if (this.#pause === null || !(await this.#wasWrittenTo()) || (await hasSentinels(this.#at, tools))) return keys;
     const again = await saveSnapshot(this.#at.name, file, tools);
     this.#isCopiedInPause = true;
@@ -63,7 +62,7 @@ export class PrimaryCopy implements AsyncDisposable {
     const { recorder } = this.#recording;
     await this.#catchUp(recorder);
     // If we are killed just as the step takes effect, nothing is still on its way to our disk.
-    this.#pause = await WritePause.begin(this.#at, this.#tools, { limitMs: closingMs });
+    this.#pause = await WritePause.begin(this.#at, this.#tools, closingMs);
     await this.#catchUp(recorder);
     if (isStopping) recorder.allowShutdown();
   }
@@ -96,11 +95,12 @@ export class PrimaryCopy implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    const wasPaused = this.#pause?.hasHeld === true;
     await this.#pause?.[Symbol.asyncDispose]();
     if (this.#recording === null) return;
     const { recorder, fromByte } = this.#recording;
     this.#recording = null;
-    await recorder.drain();
+    if (!(await recorder.drain()) && !wasPaused) this.isWhole = false;
     await recorder[Symbol.asyncDispose]();
     // A plain snapshot can be restored without a temporary server.
     if (!(await hasWrites(this.#file, fromByte))) await truncate(this.#file, fromByte);

@@ -66,8 +66,15 @@ export async function saveFirst(journal: Journal, operation: Operation, way: Way
   const { isWaived = false, start } = lossOf(operation, way);
   const lost: string[] = [];
   const primaries: { risk: AtRisk; held: Held; copy: PrimaryCopy }[] = [];
+  let hasBegun = false;
+  const noteLostWrites = ({ server }: AtRisk): void =>
+    journal.write({ event: 'lost', what: `writes to ${server} after its copy` });
   const dispose = async (): Promise<void> => {
-    for (const { copy } of primaries) await copy[Symbol.asyncDispose]();
+    for (const { risk, copy } of primaries) {
+      const { isWhole } = copy;
+      await copy[Symbol.asyncDispose]();
+      if (isWhole && !copy.isWhole && hasBegun) noteLostWrites(risk);
+    }
   };
   const throwUnlessWaived = (error: unknown, risk: AtRisk, held: Held): void => {
     if (tools.signal.aborted || !isOfServer(error)) throw error;
@@ -85,8 +92,9 @@ export async function saveFirst(journal: Journal, operation: Operation, way: Way
         throwUnlessWaived(error, risk, held);
         copy.isWhole = false;
       });
-      if (!copy.isWhole) journal.write({ event: 'lost', what: `writes to ${risk.server} after its copy` });
+      if (!copy.isWhole) noteLostWrites(risk);
     }
+    hasBegun = true;
   };
   try {
     for (const risk of risksOf(operation, way)) {

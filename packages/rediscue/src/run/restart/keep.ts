@@ -225,7 +225,7 @@ export class Keeper implements AsyncDisposable {
 
   /** There is only one: a second would add to the time for which the Sentinels get no answer. */
   async #pause(at: RunServer): Promise<boolean> {
-    this.#writePause ??= await WritePause.begin(at, this.#tools, { limitMs: pauseMs });
+    this.#writePause ??= await WritePause.begin(at, this.#tools, pauseMs);
     return this.#writePause?.hasHeld ?? false;
   }
 

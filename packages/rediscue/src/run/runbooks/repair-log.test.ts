@@ -13,6 +13,7 @@ const parts = [first, second];
 test.each([
   ['log/a.2.incr.aof', 'damaged', 4096, 'Every write in these files is kept'],
   ['log/a.2.incr.aof', 'damaged', 4100, 'are lost'],
+  ['log/a.2.incr.aof', 'damaged', 4100, 'Up to 4.0 KiB of the last writes are gone'],
   ['log/a.1.incr.aof', 'damaged', 4096, 'are lost'],
   ['log/a.3.incr.aof', 'missing', 0, 'a.3.incr.aof is missing'],
   ['log/a.1.base.rdb', 'damaged', 0, 'Only 3 keys can be read'],

@@ -97,13 +97,13 @@ export const repairLog = defineRunbook({
         }),
         ...start,
       ],
-      loss: isTorn || lost === allKept ? undefined : lossUnlessAccepted(lost, 'repair-log', given),
+      loss: isTorn || lost.startsWith(allKept) ? undefined : lossUnlessAccepted(lost, 'repair-log', given),
       notes: [lost, ...(await backupNotes(situation)), ...startNote(start, at)],
     };
   },
 });
 
-/** What the repair of this log loses. Zeros at the end of the damaged part, as after a power cut, are no loss. */
+/** What the repair of this log loses. What zeros at its end have replaced, as after a power cut, is gone already. */
 export function lossText(
   { file, kind, lostBytes }: Pick<DamagedLog, 'file' | 'kind' | 'lostBytes'>,
   readable: string,
@@ -117,7 +117,9 @@ export function lossText(
   // The report's number, unless its check didn't get as far as the damage.
   const isChecked = kind === 'damaged' && damaged?.lossBytes != null;
   const lost = (isChecked ? lossOfLog(parts) : null) ?? lostBytes - (damaged?.zeroBytes ?? 0);
-  return lost <= 0
-    ? allKept
-    : `${bytes(lost)} after the damage ${lost === 1 ? 'is' : 'are'} lost: later commands assume data that is missing.`;
+  const zeros = parts.reduce((sum, { zeroBytes = 0 }) => sum + zeroBytes, 0);
+  const gone = zeros > 0 ? ` Up to ${bytes(zeros)} of the last writes are gone: the file has zeros instead.` : '';
+  if (lost <= 0) return `${allKept}${gone}`;
+  const are = lost === 1 ? 'is' : 'are';
+  return `${bytes(lost)} after the damage ${are} lost: later commands assume data that is missing.${gone}`;
 }

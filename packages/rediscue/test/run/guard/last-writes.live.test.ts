@@ -6,6 +6,7 @@ import {
   eventually,
   projectFolder,
   type Server,
+  startReplicated,
   startSentinels,
   startServer,
   World,
@@ -15,6 +16,7 @@ import { NotCopied, saveFirst } from '../../../src/run/guard/save-first.ts';
 import type { Journal } from '../../../src/run/journal/journal.ts';
 import type { Entry } from '../../../src/run/journal/records.ts';
 import { replaceContainer } from '../../../src/run/operations/containers/replace-container.ts';
+import { exchange } from '../../../src/run/operations/replication/fail-over.ts';
 import { openTools } from '../../../src/run/servers/tools.ts';
 import { WritePause } from '../../../src/run/servers/write-pause.ts';
 import { runCommand } from '../../run.ts';
@@ -140,10 +142,33 @@ test('a pause lasts while it is renewed, and ends soon after its connection', as
   const counter = await startCounting(server);
   await using guard = guardOf(world, server);
   const at = await guard.at();
-  await using pause = await WritePause.begin(at, guard.tools, { limitMs: 600_000 });
+  await using pause = await WritePause.begin(at, guard.tools, 600_000);
   const paused = Number(String(await at.call('GET', 'orders')));
   await sleep(4000);
   expect(Number(String(await at.call('GET', 'orders'))) === paused || !pause?.hasHeld).toBe(true);
   at.connection.close();
   await eventually('the app writes again', () => counter.acknowledged > paused, { withinMs: 8000 });
+});
+
+test('no pause of a failover that waits for its replica would outlast a kill by more than 3 s', async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { replicas: 1 });
+  const counter = await startCounting(primary);
+  const [from, to] = [primary, replicas[0] as Server].map(({ port }) => `127.0.0.1:${port}`) as [string, string];
+  await using guard = guardOf(world, primary);
+  const at = await guard.at();
+  const asked: string[][] = [];
+  const call = at.connection.call.bind(at.connection);
+  at.connection.call = (words, options) => {
+    asked.push(words.map(String));
+    return call(words, options);
+  };
+  // It applies no writes meanwhile, so it never catches up.
+  await replicas[0]?.call('CLIENT', 'PAUSE', '60000', 'WRITE');
+  await expect(exchange(from, to, guard.tools)).rejects.toThrow("didn't receive all writes");
+  const pauses = asked.flatMap((words) => /(?:PAUSE|TIMEOUT) (\d+)/.exec(words.join(' '))?.[1] ?? []);
+  expect(pauses.length).toBeGreaterThan(3);
+  expect(Math.max(...pauses.map(Number))).toBe(3000);
+  const paused = counter.acknowledged;
+  await eventually('the app writes again', () => counter.acknowledged > paused);
 });

@@ -18,6 +18,7 @@ export class Recorder implements AsyncDisposable {
   readonly #recording: Promise<void>;
   #offset: number;
   #failure: Error | null = null;
+  #hasDroppedBytes = false;
   #isEnded = false;
   #isAcknowledging = false;
 
@@ -34,8 +35,13 @@ export class Recorder implements AsyncDisposable {
 
   async #record(assertSpace: SpaceGuard | null): Promise<void> {
     for await (const { bytes, offset } of this.#replica.stream()) {
-      await assertSpace?.(bytes.length);
-      writeFileSync(this.#file, bytes);
+      try {
+        await assertSpace?.(bytes.length);
+        writeFileSync(this.#file, bytes);
+      } catch (error) {
+        this.#hasDroppedBytes = true;
+        throw error;
+      }
       this.#offset = offset;
       if (this.#isAcknowledging) this.#replica.acknowledge(offset);
     }
@@ -70,10 +76,14 @@ export class Recorder implements AsyncDisposable {
     }
   }
 
-  /** For a server that has stopped or become a replica: resolves when the disk has the rest of its stream. */
-  async drain(): Promise<void> {
+  /**
+   * For a server that has stopped or become a replica: resolves when the disk has the rest of its stream. False if the
+   * recording has failed before the stream ended, such as on a full disk.
+   */
+  async drain(): Promise<boolean> {
     await until(() => this.#failure !== null, drainMs, { everyMs: 2 });
     fdatasyncSync(this.#file);
+    return !this.#hasDroppedBytes;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

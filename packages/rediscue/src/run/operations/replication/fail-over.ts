@@ -14,6 +14,7 @@ import { hasHistoryOf, hostAndPort, leadsTo, primaryOf } from '../../servers/rol
 import type { RunServer } from '../../servers/server.ts';
 import { steadily } from '../../servers/steadily.ts';
 import { openTools, type Tools } from '../../servers/tools.ts';
+import { leaseMs, WritePause } from '../../servers/write-pause.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { isHalfSaved, markSaving, repairHalfSaved, savingRoles, unmarkSaving } from './half-saved.ts';
@@ -88,6 +89,7 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
   const restoreRoles = rolesIn([primaryFile, replicaFile]);
   let address: string | null;
   let connected: string;
+  let pause: WritePause | null = null;
   try {
     if ((await primaryOf(next)) !== null) {
       await until(async () => isSynced(old, next, await listedAs(old, next, tools)), pauseMs, tools);
@@ -99,9 +101,8 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
       }
       // The pause of FAILOVER ends before we can disconnect the clients, and their writes would get READONLY. Since 7.0
       // this one outlasts it.
-      await old.all([['CLIENT', 'PAUSE', String(pauseMs), 'WRITE']]);
-      await old.call('FAILOVER', 'TO', ...hostAndPort(listed), 'TIMEOUT', String(pauseMs));
-      await settled(from, tools);
+      pause = await WritePause.hold(old);
+      await handOver(from, listed, tools);
       await abortIfStuck(from, to, tools);
     }
     if ((await primaryOf(next)) !== null)
@@ -118,7 +119,8 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     if (replicaFile && (await hasNotFailedOver(old, next)) && restoreRoles().length > 0) unmarkSaving(tools.folder);
     throw error;
   } finally {
-    // Without the signal, because an interruption must end the pause, too.
+    pause?.leave();
+    // Also the pause of a killed run. Without the signal, because an interruption must end it, too.
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
   const done = `${to} is the primary now, and ${from} copies it`;
@@ -157,6 +159,16 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     unsaved: joined('unsaved'),
     warning: [repaired, joined('warning')].filter(Boolean).join(' ') || null,
   };
+}
+
+/** The pause of FAILOVER would outlast us by its whole timeout, so a replica that lags gets several short ones. */
+async function handOver(from: string, listed: string, tools: Tools): Promise<void> {
+  const isHandedOver = async () => {
+    await (await tools.server(from)).call('FAILOVER', 'TO', ...hostAndPort(listed), 'TIMEOUT', String(leaseMs));
+    await settled(from, tools);
+    return (await steadily(from, tools, primaryOf)) !== null;
+  };
+  await until(isHandedOver, pauseMs - leaseMs, tools);
 }
 
 /** Both still have their old roles, and no failover is under way. It asks without the signal, which may be aborted. */
@@ -217,7 +229,7 @@ async function abortIfStuck(from: string, to: string, tools: Tools): Promise<voi
   const address = await primaryOf(old);
   // The replica may take over at this very moment, so writes wait until that is known.
   await old.all([
-    ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'],
+    ['CLIENT', 'PAUSE', String(leaseMs), 'WRITE'],
     ['FAILOVER', 'ABORT'],
   ]);
   if (!(await until(isPromoted, lateMs, tools)))

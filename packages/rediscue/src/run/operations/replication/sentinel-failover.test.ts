@@ -39,7 +39,10 @@ function group({ tilt: [tiltFrom, tiltUntil] = [0, 0], aborts = 0, hasReplica = 
   };
   const texts = (words: string[]) => words.map((word) => Buffer.from(word));
   const call = async (command = '', subcommand = '', value = '') => {
-    if (subcommand === 'PAUSE') [seen.pausedAt, seen.pausedUntil] = [seen.pausedAt || seen.now, seen.now + +value];
+    if (subcommand === 'PAUSE') {
+      [seen.pausedAt, seen.pausedUntil] = [seen.pausedAt || seen.now, Math.max(seen.pausedUntil, seen.now + +value)];
+      return Buffer.from('OK');
+    }
     if (subcommand === 'UNPAUSE') seen.pausedUntil = 0;
     if (subcommand === 'FAILOVER') {
       if (!hasReplica) throw runErrors.refused({ server: 'sentinel:3', command, reply: 'NOGOODSLAVE' });

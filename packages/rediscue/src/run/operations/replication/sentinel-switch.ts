@@ -19,12 +19,11 @@ import { currentPrimary, primaryOf } from '../../servers/role.ts';
 import { type RunServer, refusalIn } from '../../servers/server.ts';
 import { steadily } from '../../servers/steadily.ts';
 import type { Tools } from '../../servers/tools.ts';
+import { WritePause } from '../../servers/write-pause.ts';
 import { demote } from './clients.ts';
 
-/** Writes continue after this time, whatever happens to us. */
+/** Once Sentinel fails over, the old primary loses what it takes. If we are killed, its clients can leave meanwhile. */
 export const pauseMs = 30_000;
-/** While we wait for Sentinel, the pause starts again this often. */
-const renewMs = 20_000;
 const catchUpMs = 10_000;
 export const failoverMs = 15_000;
 /** TILT lasts 30 s. Source: sentinel.c, `SENTINEL_TILT_PERIOD`. */
@@ -54,18 +53,12 @@ export async function relieve(
   // After every other wait, because a replica can be cut off meanwhile.
   await refuseCutOff(sentinel, name, from, tools);
   const old = await tools.server(from);
-  const pause = ['CLIENT', 'PAUSE', String(pauseMs), 'WRITE'];
-  let pausedAt = performance.now();
-  await old.call(...pause);
-  const keepPaused = async () => {
-    if (performance.now() - pausedAt < renewMs) return;
-    pausedAt = performance.now();
-    // If the primary has stopped meanwhile, the failover is all the more needed.
-    await tools
-      .server(from)
-      .then(({ connection }) => connection.call(pause, { timeoutMs: answerMs }))
-      .catch(() => undefined);
-  };
+  await using pause = await WritePause.hold(old);
+  if (pause === null)
+    throw runErrors.notPossible({
+      why: `${from} refuses CLIENT PAUSE, so a failover would lose its last writes`,
+      instead: 'Set REDIS_ADMIN_URL to the URL of an administrator. Then: rediscue run resume',
+    });
   let isOnlyPrimary = true;
   try {
     if (!(await until(() => hasCopies(old), catchUpMs, tools)))
@@ -74,7 +67,7 @@ export async function relieve(
         instead: null,
       });
     isOnlyPrimary = false;
-    const to = await failOver(sentinel, name, from, tools, keepPaused).catch(async (error) => {
+    const to = await failOver(sentinel, name, from, tools, () => pause.outlastUs(pauseMs)).catch(async (error) => {
       // Without the signal, because an interruption needs this answer, too.
       const primaries = await sentinel.connection
         .call(['SENTINEL', 'MASTERS'], { timeoutMs: answerMs })
@@ -90,7 +83,7 @@ export async function relieve(
     return { to, connected };
   } finally {
     // If we are interrupted meanwhile, the pause lasts until Sentinel has made it a replica.
-    if (isOnlyPrimary) await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
+    if (!isOnlyPrimary) pause.leave();
   }
 }
 

@@ -31,7 +31,7 @@ export const examples: Examples = {
     },
     {
       name: 'zeros behind the last command',
-      says: 'No data is lost.',
+      says: 'A repair keeps all that is left.',
       facts: {
         ...deadServer,
         configFile: configFileOf('appendonly yes'),

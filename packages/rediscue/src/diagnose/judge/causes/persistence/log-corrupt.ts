@@ -83,7 +83,7 @@ export default defineCause({
     return {
       summary:
         `${at.subject} ${fault.isLive ? "still runs, but can't start again" : "can't start"}: ` +
-        `${file} ${state}.${zeros > 0 ? ' No data is lost.' : ''}`,
+        `${file} ${state}.${zeros > 0 ? ' A repair keeps all that is left.' : ''}`,
       why: `the append-only file ${isGone ? 'is incomplete' : state}, so the server can't start`,
       evidence: ['data', 'log', 'connect'],
       where: logPlace(at, fault.event, fault.file?.file ?? fault.event?.detail.path),
