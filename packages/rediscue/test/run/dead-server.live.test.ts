@@ -18,7 +18,9 @@ beforeEach(() => {
   passwords = {};
 });
 afterEach(async () => {
-  for (const port of [primary, replica]) call(port, 'SHUTDOWN', 'NOSAVE');
+  // Not every test knows a password that may stop them.
+  const pids = inNetwork(['ss', '-Hltnp']).matchAll(/redis-server",pid=(\d+)/g);
+  for (const pid of new Set([...pids].map(([, pid]) => Number(pid)))) process.kill(pid, 'SIGKILL');
   await site.world.end();
 });
 
@@ -65,12 +67,58 @@ test.each(['', 'app'])(
     const done = await run(user, 'run', 'restart-redis', '--yes');
     expect(done).toMatchObject({ status: 0, stdout: expect.stringMatching(/appendonly\s+yes/) });
     expect(call(primary, '--user', user || 'default', 'DBSIZE')).toBe('500');
+    if (user) expect(call(primary, 'DBSIZE')).not.toBe('500');
     expect(inNetwork(['redis-cli', '-p', String(primary), 'PING'])).toContain('NOAUTH');
     const files = readdirSync(project, { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
     const texts = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), 'utf8'));
     expect([done.stdout, done.stderr, ...texts].join()).not.toContain('word-4711');
   },
 );
+
+const stranger = (...words: string[]): string => inNetwork(['redis-cli', '-p', String(primary), ...words]);
+const asApp = (...words: string[]): string =>
+  inNetwork(['redis-cli', '-p', String(primary), '--user', 'app', ...words], { REDISCLI_AUTH: password });
+const byFile = () => ['--target', join(project, `${primary}/redis.conf`)];
+
+test.each([
+  ['its file', [`user app on ${JSON.stringify(`>${password}`)} ~* +@all -@admin`], []],
+  ['an argument', [], ['--user', 'app', 'on', `>${password}`, '~*', '+@read', '+@write']],
+])("the default user stays locked, and the app's user from %s can't administer", async (_, lines, args) => {
+  passwords[primary] = 'of-the-administrator';
+  await start(primary, ['appendonly yes', ...lines], '--requirepass', 'of-the-administrator', ...args);
+  fill();
+  await kill();
+  const done = await run('app', 'run', 'restart-redis', ...byFile(), '--yes');
+  expect(done).toMatchObject({ status: 0 });
+  expect(stranger('GET', 'order:1')).toContain('NOAUTH');
+  expect(asApp('GET', 'order:1')).toBe('1');
+  expect(asApp('CONFIG', 'GET', 'requirepass')).toContain('NOPERM');
+  expect(stranger('AUTH', password)).toContain('WRONGPASS');
+  passwords[primary] = readFileSync(join(project, /\.rediscue\S+password/.exec(done.stdout)?.[0] ?? ''), 'utf8');
+  expect(call(primary, 'DBSIZE')).toBe('500');
+  expect(await run('app', 'undo', '--yes')).toMatchObject({ status: 0 });
+  expect(stranger('PING')).toBe('');
+});
+
+test("a start by its file uses the project's password, and asks if the server would be open to others", async () => {
+  passwords[primary] = password;
+  await start(primary, ['appendonly yes', 'protected-mode no'], '--requirepass', password);
+  fill();
+  await kill();
+  const words = ['run', 'restart-redis', ...byFile(), '--yes'];
+  const unknown = await runCommand(site.world, words, { folder: project, through: site.network.exec });
+  expect(unknown).toMatchObject({ status: 3, stderr: expect.stringContaining('REDIS_PASSWORD') });
+  expect(await run('', ...words)).toMatchObject({ status: 0 });
+  expect(stranger('GET', 'order:1')).toContain('NOAUTH');
+  await kill();
+  const given = { folder: project, through: site.network.exec, environment: { REDIS_PASSWORD: password } };
+  expect(await runCommand(site.world, words, given)).toMatchObject({ status: 0 });
+  expect(call(primary, 'DBSIZE')).toBe('500');
+  await kill();
+  passwords = {};
+  expect(await run(null, ...words)).toMatchObject({ status: 0 });
+  expect(stranger('GET', 'order:1')).toBe('1');
+});
 
 test('a server whose relative data folder is beside its file starts there', async () => {
   const folder = join(project, String(primary));

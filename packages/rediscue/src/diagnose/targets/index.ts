@@ -85,10 +85,12 @@ async function namedOrDeclared(
   // A target that the user typed takes priority over all declarations.
   const typed: Target[] = [];
   for (const text of named.filter((each) => !configured.includes(each))) {
-    const target = isConfPath(text)
-      ? await (await import('./conf-target.ts')).confTarget(text, request.project, signal)
-      : parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
-    const whole = behindProxy(ownStack, applyEnvironment(target, environment));
+    const conf = isConfPath(text) ? await import('./conf-target.ts') : null;
+    const target =
+      (await conf?.confTarget(text, request.project, signal)) ??
+      parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
+    const given = applyEnvironment(target, environment);
+    const whole = behindProxy(ownStack, (await conf?.withProjectsLogin(given, request, signal)) ?? given);
     // Not for the app's user: an app on this machine really can't follow the names that containers announce.
     const mayBeRendered = whole.credentials.username === 'admin' && whole.fact.addresses[0]?.host === '127.0.0.1';
     const rendered = mayBeRendered ? await import('./rendered-ports.ts') : null;

@@ -99,6 +99,8 @@ export const TargetFact = z.object({
   withheldPassword: z.object({ name: z.string(), place: FilePlace, addressIn: z.string() }).exactOptional(),
   /** Only the survey has found it, and nothing shows that an app uses it. It gets no write. */
   isSurveyed: z.literal(true).exactOptional(),
+  /** Only a redis.conf without a password names it, so nothing says how apps log in. */
+  isLoginUnknown: z.literal(true).exactOptional(),
   /** A second credential with more rights (`REDIS_ADMIN_URL`) was given for this target. */
   adminGiven: z.boolean().default(false),
   /** REDIS_ADMIN_URL says that the default user needs no password. */

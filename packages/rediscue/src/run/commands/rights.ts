@@ -25,7 +25,7 @@ export interface RightsRequest extends StartRequest {
   rules: readonly string[];
   /** How long clients are watched, to see what they would lose. */
   observeMs: number;
-  /** Closes the user's connections. */
+  /** Closes the user's connections, as `off` does anyway, and accepts that it can't log in. */
   disconnect?: boolean;
   /** Also if clients lose something that they use. */
   breaksClients?: boolean;
@@ -83,7 +83,7 @@ export async function changeRights(request: RightsRequest, context: RunContext):
     caveats.push(`If a replica is gone for good, send \`SENTINEL RESET ${primaryName}\` to each Sentinel, 30 s apart.`);
   const starts = view ? seenStarts(view, context.folder) : {};
   const run = { runbook, plan: { title, operations, caveats, unsaved }, target, before, starts, causes: [] };
-  const acceptsErrors = breaksClients || (disconnect && change.servers.every(({ effect }) => !effect.to.isOn));
+  const acceptsErrors = breaksClients || change.servers.every(({ effect }) => !effect.to.isOn);
   return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
 }
 

@@ -131,8 +131,11 @@ export const setPasswords = defineOperation('set-passwords', Input, {
   foresee: async (input, tools, way) => {
     if (input.savedInProject?.includes(input.server)) return [];
     const at = await tools.server(input.server);
-    if (way === 'undo') return usersUnsavedAhead(at);
-    return [...(await replacedAhead(at)), ...(await commitWarnings(await filesWithPassword(at, input, tools), tools))];
+    if (way === 'undo') return usersUnsavedAhead(at, input.users);
+    return [
+      ...(await replacedAhead(at, input.users)),
+      ...(await commitWarnings(await filesWithPassword(at, input, tools), tools)),
+    ];
   },
   ownServers: ({ server }) => [server],
   undo: async (input, tools) => {

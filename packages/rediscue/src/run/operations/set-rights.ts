@@ -52,8 +52,8 @@ export const setRights = defineOperation('set-rights', Input, {
   },
   // Servers have users of their own.
   isAlone: true,
-  foresee: async ({ server }, tools, way) =>
-    way === 'undo' && progressOn(tools, server)?.isSaved ? usersUnsavedAhead(await tools.server(server)) : [],
+  foresee: async ({ server, user }, tools, way) =>
+    way === 'undo' && progressOn(tools, server)?.isSaved ? usersUnsavedAhead(await tools.server(server), [user]) : [],
   objection: async ({ server, user, from }, tools) =>
     from === null ? null : losesAdministration(await tools.server(server), user, from),
   ownServers: ({ server }) => [server],
@@ -62,6 +62,8 @@ export const setRights = defineOperation('set-rights', Input, {
     const at = await tools.server(server);
     if (from === null) await remove(at, user);
     else await set(at, input, from);
+    // It has logged in while it was on.
+    if (from?.isOn === false && input.to.isOn) await at.call('CLIENT', 'KILL', 'USER', user);
     // Whoever has saved the users or the settings since has saved this change, too.
     const isSaved = progressOn(tools, server)?.isSaved || (wasInFile === false && (await isInFile(at, input)));
     const failure = isSaved ? await saveAgain(at, user, tools) : null;

@@ -79,7 +79,7 @@ function statOrNull(file: string) {
 }
 
 /** In a container, or behind a forwarded port, the same path leads to another file. */
-function hasOurFiles(info: ReadonlyMap<string, string>, file: string): boolean {
+export function hasOurFiles(info: ReadonlyMap<string, string>, file: string): boolean {
   if (!sharesOurFiles({ os: info.get('os'), process_id: info.get('process_id') })) return false;
   if (!hasProc()) return true;
   const pid = infoNumber(info, 'process_id') ?? Number.NaN;
@@ -91,7 +91,7 @@ function hasOurFiles(info: ReadonlyMap<string, string>, file: string): boolean {
 /** The default user as a server makes it, with `requirepass` if there is one. */
 function isPlain(rules: string, requirepass: string | undefined): boolean {
   const own = passwordsIn([requirepass ? `>${requirepass}` : 'nopass']);
-  return /^on .*~\* .*\+@all$/.test(rules) && (requirepass === undefined || passwordsIn(rules.split(' ')) === own);
+  return /^on .*~\* (&\* )?\+@all$/.test(rules) && (requirepass === undefined || passwordsIn(rules.split(' ')) === own);
 }
 
 /** If we started it without its append-only file, its usual command would later load that file, out of date. */

@@ -13,6 +13,7 @@ import { runErrors } from '../contract/errors.ts';
 import type { Harm, Result } from '../plan/operation.ts';
 import type { RunServer } from '../servers/server.ts';
 import { digestOf, type NotedStart, noteStart } from './arguments.ts';
+import { fileToTidy, hasSentinel, removeDefaultUser } from './default-user.ts';
 import { canEdit, editLines, linesSaying } from './edit-lines.ts';
 import { writeRole } from './mounted-role.ts';
 import {
@@ -68,7 +69,8 @@ async function saveInAclFile(at: RunServer, users: string[], noted: NotedStart, 
   const { start, aclStrangers = [] } = noted;
   const file = resolve('/', start.values.get('dir') ?? '', start.values.get('aclfile') ?? '');
   if (aclStrangers.length > 0) return users.map((name) => byOtherReaders(at.name, file, name, aclStrangers));
-  const why = await failureOf(() => saveAclFile(at, folder || undefined));
+  const names = users.map((name) => name.replace(/^user /, ''));
+  const why = await failureOf(() => saveAclFile(at, names, file, folder));
   return why === null ? [] : users.map((name) => failed(name, file, why));
 }
 
@@ -138,12 +140,10 @@ async function wayFor(at: RunServer, names: readonly string[], { start, given, o
 
 /** Warns of what else the server saves with these settings. */
 export async function savedWith(at: RunServer, settings: readonly { name: string }[]): Promise<Harm[]> {
-  const { isByLine, danger } = await wayFor(
-    at,
-    settings.map(({ name }) => name),
-    await noteStart(at, ''),
-  );
-  return isByLine || danger !== null ? [] : nopassAhead(at);
+  const noted = await noteStart(at, '');
+  const names = settings.map(({ name }) => name);
+  const { isByLine, danger } = await wayFor(at, names, noted);
+  return isByLine || danger !== null || (await fileToTidy(at, noted)) !== null ? [] : nopassAhead(at);
 }
 
 async function write(at: RunServer, names: string[], noted: NotedStart): Promise<void> {
@@ -152,7 +152,9 @@ async function write(at: RunServer, names: string[], noted: NotedStart): Promise
   if (danger !== null) throw runErrors.notPossible({ why: danger, instead: null });
   await at.refuseQuotes(null);
   await at.refusePlanted();
+  const file = await fileToTidy(at, noted);
   await at.call('CONFIG', 'REWRITE');
+  if (file !== null) await removeDefaultUser(file);
 }
 
 /** A plan judges each of these by what the server has for the other one, so both are saved. */
@@ -221,11 +223,9 @@ async function failureOf(work: () => Promise<void>): Promise<string | null> {
   }
 }
 
-/** In a cluster, or under Sentinels: each of them subscribes to this channel. */
-export async function isInGroup(at: RunServer): Promise<boolean> {
-  const [reply] = await at.all([['PUBSUB', 'NUMSUB', '__sentinel__:hello']]);
-  return (Array.isArray(reply) && Number(reply[1]) > 0) || (await at.info()).get('cluster_enabled') === '1';
-}
+/** In a cluster, or under Sentinels. */
+export const isInGroup = async (at: RunServer): Promise<boolean> =>
+  (await hasSentinel(at)) || (await at.info()).get('cluster_enabled') === '1';
 
 export type SavingResult = Required<Pick<Result, 'text' | 'unsaved' | 'warning'>>;
 

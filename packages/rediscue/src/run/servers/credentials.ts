@@ -40,9 +40,11 @@ export function newPassword({ folder, project, target }: Run, user: string, sour
   return password;
 }
 
+/** Letters and digits need no quotes in URLs, shells, YAML and redis.conf. */
+const makePassword = (): string => randomBytes(32).toString('hex');
+
 function chosen(source: PasswordSource, project: string, { password }: Credentials): string {
-  // Letters and digits need no quotes in URLs, shells, YAML and redis.conf.
-  if (source === 'made') return randomBytes(32).toString('hex');
+  if (source === 'made') return makePassword();
   if (source === 'server')
     throw runErrors.notPossible({ why: "the project's files no longer have the server's password", instead: null });
   if (source !== 'own') return readSecretFile(source.file, project);
@@ -58,6 +60,23 @@ export const newCredentials = (folder: string): Credentials[] =>
     rememberSecret(password);
     return [{ username: decodeURIComponent(name.slice(prefix.length)), password }];
   });
+
+const startFile = 'default-password';
+
+/** The password that a start gives the default user if the project has none for it. Empty: that user stays open. */
+export function makeStartPassword(folder: string, { isLocked }: { isLocked: boolean }): string {
+  if (startLogin(folder) === null) writePrivately(folder, startFile, isLocked ? makePassword() : '');
+  return startLogin(folder)?.password ?? '';
+}
+
+/** The default user of a server that this run has started, whose app's user may not administer it. */
+export function startLogin(folder: string): (Credentials & { file: string }) | null {
+  const file = join(folder, startFile);
+  if (folder === '' || !existsSync(file)) return null;
+  const password = readFileSync(file, 'utf8') || null;
+  if (password !== null) rememberSecret(password);
+  return { username: null, password, file };
+}
 
 /** Users whose passwords are known here, each once. */
 export const knownPasswords = ({ credentials, admin }: Target): { user: string; password: string }[] => {

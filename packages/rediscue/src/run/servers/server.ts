@@ -17,7 +17,7 @@ import {
 import { adminWithPassword } from '../../redis/target/admin.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
 import { runErrors } from '../contract/errors.ts';
-import { keptPasswords, newCredentials } from './credentials.ts';
+import { keptPasswords, newCredentials, startLogin } from './credentials.ts';
 import { lostReplicaNamed } from './lost-replicas.ts';
 import { findMember } from './members.ts';
 import { refuseChanges } from './only-reads.ts';
@@ -250,7 +250,8 @@ export class RunServers implements AsyncDisposable {
       return [...changed.filter(isOwn), own, ...former.filter((each) => isOwn(each) && each.password !== own.password)];
     });
     const openAdmin = adminWithPassword(this.#target) === null ? this.#target.admin : null;
-    for (const credentials of toTry.filter((each) => each !== openAdmin))
+    const started = startLogin(this.#folder) ?? [];
+    for (const credentials of [started, toTry].flat().filter((each) => each !== openAdmin))
       try {
         return await work({ ...this.#target, admin: openAdmin, credentials });
       } catch (error) {

@@ -73,7 +73,7 @@ export async function planChange(
     const [observed, storage] = [seen[index] as Observation, storages[index] as Storage];
     const effect = await effectOf(at, user, now, rules, observed, table);
     const lockedOut = await lockedOutOf(at.name, user, servers);
-    const replaced = (await replacedAhead(at)).map(({ why }) => `${why}.`);
+    const replaced = (await replacedAhead(at, [user])).map(({ why }) => `${why}.`);
     return { server: at.name, isReplica, now, storage, seen: observed, effect, lockedOut, replaced };
   });
   return { user, rules, servers: await Promise.all(changes), absent };
@@ -138,26 +138,25 @@ interface Choices {
 }
 
 /** The steps of a run, replicas first. The file of a server is written once its clients go on working. */
-export function stepsFor({ user, servers }: UserChange, { disconnect, watchSeconds }: Choices): Operation[] {
+export function stepsFor({ user, rules, servers }: UserChange, { disconnect, watchSeconds }: Choices): Operation[] {
   const changed = servers.filter(isChanged);
   // They may have been left open by an earlier change.
   const isToDisconnect = (change: ServerChange) =>
-    isChanged(change) || change.seen.clients.some((client) => client.user === user);
+    (disconnect || isSwitchedOff(change, rules)) &&
+    (isChanged(change) || change.seen.clients.some((client) => client.user === user));
   const watched = changed.flatMap(({ server, now }) => (now === null ? [] : [{ server, from: now }]));
   return [
     ...changed.map(({ server, now, effect, lockedOut }) =>
       setRights({ server, user, from: now, to: effect.to, ...(lockedOut.length > 0 && { lockedOut }) }),
     ),
-    ...(disconnect
-      ? servers.filter(isToDisconnect).map(({ server }) =>
-          killClientsStep({
-            server,
-            title: `Close the connections of ${user} to ${server}`,
-            clients: { ...anyClient, user },
-            withinMs: 0,
-          }),
-        )
-      : []),
+    ...servers.filter(isToDisconnect).map(({ server }) =>
+      killClientsStep({
+        server,
+        title: `Close the connections of ${user} to ${server}`,
+        clients: { ...anyClient, user },
+        withinMs: 0,
+      }),
+    ),
     ...(watched.length > 0 && watchSeconds > 0
       ? [watchRefusals({ user, seconds: watchSeconds, servers: watched })]
       : []),
@@ -168,6 +167,10 @@ export function stepsFor({ user, servers }: UserChange, { disconnect, watchSecon
       ),
   ];
 }
+
+/** Redis only keeps such a user from logging in again. */
+export const isSwitchedOff = ({ now, effect }: ServerChange, rules: readonly string[]): boolean =>
+  now !== null && !effect.to.isOn && (now.isOn || rules.some((rule) => rule.toLowerCase() === 'off'));
 
 const isUnsaved = (change: ServerChange): boolean => {
   const { storage, effect } = change;

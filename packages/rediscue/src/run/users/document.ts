@@ -4,7 +4,7 @@ import { plural } from '../../common/text/plural.ts';
 import { duration } from '../../common/time/duration.ts';
 import type { AclPlanDocument } from '../acl/contract.ts';
 import { type Loss, rightsText } from '../acl/index.ts';
-import type { ServerChange, UserChange } from './change.ts';
+import { isSwitchedOff, type ServerChange, type UserChange } from './change.ts';
 
 /** The plan for programs; the text for people is made from it, too. */
 export function changeDocument(
@@ -61,10 +61,10 @@ const clientsIn = (losses: readonly Loss[]): AclPlanDocument['clients'] =>
     .toSorted((one, other) => other.connections - one.connections || one.client.localeCompare(other.client));
 
 /** What a person should know before saying yes. */
-function notesOn({ user, servers, absent }: UserChange): string[] {
+function notesOn({ user, rules, servers, absent }: UserChange): string[] {
   const among = (is: (change: ServerChange) => boolean) => listed(servers.filter(is).map(({ server }) => server));
   const unsaved = servers.filter(({ storage }) => storage.by === null);
-  const isOff = servers.some(({ now, effect }) => now?.isOn === true && !effect.to.isOn);
+  const isOff = servers.some((change) => isSwitchedOff(change, rules));
   const silent = among(({ seen }) => seen.refusal !== null);
   const compared = among(({ effect }) => !effect.isByServer);
   const unclear = [...new Set(servers.flatMap(({ seen }) => seen.unclear))];
@@ -89,7 +89,7 @@ function notesOn({ user, servers, absent }: UserChange): string[] {
         'their channels are no longer allowed.',
     servers.every(({ now }) => now === null) && `${user} has no password yet, so nobody can log in as ${user}.`,
     isBlinded && `rediscue watch logs in as ${user}, and would see less. Give it a REDIS_ADMIN_URL.`,
-    isOff && `Open connections of ${user} keep working. --disconnect closes them.`,
+    isOff && `Open connections of ${user} are closed.`,
     drifted && `The file of ${drifted} has other rights for ${user} now. They are replaced.`,
     unsaved.length > 0 &&
       `A restart ${unsaved[0]?.storage.isUnknown ? 'may undo' : 'undoes'} this on ` +

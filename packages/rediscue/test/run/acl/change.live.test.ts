@@ -251,14 +251,16 @@ test('a proposal sees a socket and a subscriber of patterns, and grants nothing 
   expect(rules).not.toContain('+flushall');
 });
 
-test('an edit of the ACL file that nobody has loaded is reported, and kept', async () => {
+test('an edit of the ACL file that nobody has loaded is reported, and stays', async () => {
   await reset('+@all');
   writeFileSync(usersFile, `user default on nopass allkeys &* +@all\nuser app on >${login.password} ~* &* +@all\n`);
   expect((await acl('plan', 'app', '-keys', '--observe', '0s')).stdout).not.toContain('overwrites');
   appendFileSync(usersFile, `user staged on >${login.password} ~* +get\n`);
   const { differences } = AclDriftDocument.parse(await document(1, 'drift'));
   expect(differences).toContainEqual(expect.objectContaining({ user: 'staged', what: 'only-in-file' }));
-  const { stdout, stderr } = await acl('apply', 'other', 'on', '--observe', '0s', '--yes');
+  expect(await acl('apply', 'other', 'on', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
+  expect(readFileSync(usersFile, 'utf8')).toMatch(/^user staged on >\S+ ~\* \+get\nuser other on /m);
+  const { stdout, stderr } = await acl('apply', 'staged', 'on', '--observe', '0s', '--yes');
   expect(stdout + stderr).toMatch(/about\s+staged,/);
   const kept = readdirSync(world.folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('replaced-users.txt'))
@@ -289,4 +291,20 @@ test('undoing a denial also takes it out of the files that somebody has saved si
   for (const text of saved()) expect(text).toContain(' -keys');
   expect(await runCommand(world, ['undo', '--yes'], { environment })).toMatchObject({ status: 0 });
   for (const text of saved()) expect(text).not.toContain(' -keys');
+});
+
+test('a user that is switched off loses its connections, also by an undo', async () => {
+  await reset('+@all');
+  const connect = async () => {
+    const client = await primary.client();
+    await client.call('AUTH', 'app', login.password);
+    return client;
+  };
+  const first = await connect();
+  expect(await acl('apply', 'app', 'off', '--break-clients', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
+  await expect(first.quietly('PING')).rejects.toThrow();
+  expect(await acl('apply', 'app', 'on', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
+  const second = await connect();
+  await acl('rollback', '--yes');
+  await expect(second.quietly('PING')).rejects.toThrow();
 });

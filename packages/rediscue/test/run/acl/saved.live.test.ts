@@ -72,16 +72,13 @@ test('a plan says if rediscue watch would see less', async () => {
   agent.close();
 });
 
-test('connections that a change left open can be closed later', async () => {
+test('the connections of a user that somebody has switched off can be closed later', async () => {
   const client = await server.client({ username: 'app', password: 'old' });
   await client.call('PING');
-  expect(await acl('apply', 'app', 'off', '--break-clients', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
+  await server.call('ACL', 'SETUSER', 'app', 'off');
   expect(await client.refusal('PING')).toBeNull();
   expect(await acl('apply', 'app', 'off', '--disconnect', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
   await expect(client.call('PING')).rejects.toThrow();
-  // Closing them changed no rights.
-  expect(await acl('rollback', '--yes')).toMatchObject({ status: 0 });
-  expect(String(await server.call('ACL', 'LIST'))).toContain('user app on');
 });
 
 test('without transactions, no temporary user is made', async () => {

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, type Server, startServer, World } from '../../../../../testbed/index.ts';
@@ -125,12 +125,15 @@ test('Ctrl-C undoes a change, also while Redis is checked after it', async () =>
   expect(await limit()).toBe(50);
 });
 
-test('apply warns of the line that overrides a later requirepass, and diagnose names it', async () => {
+test('apply leaves no line that overrides a later requirepass, and diagnose names one', async () => {
   const said = async (...args: string[]) => (await run(...args)).stdout.replace(/\s+/g, ' ');
   expect(await said('config', 'apply', 'maxmemory=70mb', '--yes')).not.toContain('nopass');
   server = await startServer(world);
   project(`REDIS_URL=${url('')}\n`);
-  expect(await said('config', 'apply', 'maxmemory=70mb', '--yes')).toContain('user default on nopass');
+  expect(await said('config', 'apply', 'maxmemory=70mb', '--yes')).not.toContain('nopass');
+  expect(readFileSync(server.configFile, 'utf8')).toMatch(/^maxmemory 70mb$/m);
+  expect(readFileSync(server.configFile, 'utf8')).not.toContain('user default');
+  await server.call('CONFIG', 'REWRITE');
   appendFileSync(server.configFile, `requirepass ${password}\n`);
   project(`REDIS_URL=${url()}\n`);
   expect(await said('diagnose')).toMatch(/`user default on nopass` in \S+:\d+ overrides `requirepass`/);

@@ -21,7 +21,7 @@ export const applyOptions = {
   'break-clients': { type: 'boolean', what: 'Do it even if connected clients lose something that they use.' },
   disconnect: {
     type: 'boolean',
-    what: 'Close the connections of this user afterwards. Otherwise they stay open, even if the user is off.',
+    what: "Close this user's connections afterwards. The rule off always does, but needs this if it has clients.",
   },
   'confirm-within': runOptions['confirm-within'],
   budget,

@@ -60,9 +60,9 @@ export const copyUser = defineOperation('copy-user', Input, {
     seconds: 1,
   }),
   loses: losesNothing,
-  foresee: async ({ server, unsavedOn }, tools, way) => [
-    ...(await replacedAhead(await tools.server(server))),
-    ...(unsavedOn && way === 'do' ? await replacedAhead(await tools.server(unsavedOn)) : []),
+  foresee: async ({ server, user, unsavedOn }, tools, way) => [
+    ...(await replacedAhead(await tools.server(server), [user])),
+    ...(unsavedOn && way === 'do' ? await replacedAhead(await tools.server(unsavedOn), [user]) : []),
   ],
   observe: async (input, tools) => {
     const { server, user, rights } = input;

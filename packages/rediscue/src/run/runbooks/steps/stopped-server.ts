@@ -9,6 +9,7 @@ import {
   fileWithoutLog,
   hiddenStart,
   hiddenStartNotes,
+  mayStartOpen,
   replicaWithoutPassword,
 } from '../../../diagnose/judge/causes/fixes/hidden-start.ts';
 import { isOfStack } from '../../../diagnose/judge/causes/fixes/own-stack.ts';
@@ -209,6 +210,13 @@ export function beyondFile(at: EndpointView): { hidden?: HiddenSettings } {
       instead:
         'Set REDIS_ADMIN_URL to its URL with the password of the user default.\n' +
         `Or add \`requirepass\` to ${at.get('configFile')?.file}. If it had none, start it as you usually do.`,
+    });
+  if (mayStartOpen(at))
+    throw runErrors.notPossible({
+      why: `${at.subject} would let in other machines without a password, and it may have had one as an argument`,
+      instead:
+        'If it had a password, set REDIS_PASSWORD to it, and run this again.\n' +
+        `If it had none, set REDIS_URL to redis://${at.subject}, and run this again.`,
     });
   const warning = hiddenStartNotes(at).join(' ');
   return warning === '' ? {} : { hidden: { ...hiddenStart(at), warning } };

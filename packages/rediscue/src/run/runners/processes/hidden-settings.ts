@@ -1,15 +1,16 @@
-import { createHash } from 'node:crypto';
+import { relative } from 'node:path';
 import { z } from 'zod';
 import { RedisError } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
 import type { Result, State } from '../../plan/operation.ts';
 import { runs } from '../../servers/answers.ts';
+import { hashOf, makeStartPassword, startLogin } from '../../servers/credentials.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { untilLogged } from '../../servers/until-logged.ts';
 import { callManager } from './call-manager.ts';
 
 const flag = z.literal(true).exactOptional();
-/** See `HiddenStart`. The passwords are the target's, and are never part of a journal. */
+/** See `HiddenStart`. Passwords are never part of a journal. */
 export const HiddenSettings = z.object({
   password: flag,
   masterauth: flag,
@@ -19,6 +20,9 @@ export const HiddenSettings = z.object({
   warning: z.string().exactOptional(),
 });
 export type HiddenSettings = z.infer<typeof HiddenSettings>;
+
+/** Its old rights are unknown. These are enough for an app, and give no control of the server or of whole databases. */
+const appRights = '~* &* +@all -@admin -flushall -flushdb -swapdb -migrate';
 
 /** Any bytes, as one word of a configuration. */
 const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;
@@ -33,18 +37,20 @@ export async function startWith(
   if (!hidden?.password && !hidden?.user) return callManager(argv, tools);
   const { credentials, admin } = tools.target;
   const { username, password } = credentials;
-  if (!password)
+  if (hidden.user && !password)
     throw runErrors.notPossible({
       why: "this start needs your app's password, and the target has none now",
       instead: 'Plan it again: rediscue run restart-redis',
     });
-  const main = [credentials, admin].find((each) => each && (each.username ?? 'default') === 'default')?.password;
-  const own = main ?? admin?.password ?? password;
-  const hash = createHash('sha256').update(password).digest('hex');
+  // Never the password of the app's own user, which would get all rights with it.
+  const own =
+    [credentials, admin].find((each) => each?.password && (each.username ?? 'default') === 'default')?.password ??
+    admin?.password ??
+    makeStartPassword(tools.folder, { isLocked: hidden.password === true });
   const lines = [
     hidden.password && `requirepass ${escaped(own)}`,
     hidden.masterauth && `masterauth ${escaped(own)}`,
-    hidden.user && `user ${escaped(username ?? '')} on #${hash} ~* &* +@all${admin?.password ? ' -@admin' : ''}`,
+    hidden.user && `user ${escaped(username ?? '')} on #${hashOf(password ?? '')} ${appRights}`,
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
 }
@@ -58,7 +64,9 @@ export async function finishStart(
   hidden: HiddenSettings | undefined,
   tools: Tools,
 ): Promise<Omit<Result, 'text'>> {
-  const warning = hidden?.warning ?? null;
+  const made = hidden?.password ? startLogin(tools.folder) : null;
+  const place = made && `The new password of the user default is in ${relative(tools.project, made.file)}.`;
+  const warning = [hidden?.warning, place].filter(Boolean).join(' ') || null;
   if (!hidden?.log) return { warning };
   const server = await tools.server(name);
   const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);

@@ -1,3 +1,4 @@
+import { bindsLoopbackOnly } from '../../../../common/network/own-machine.ts';
 import type { EndpointView } from '../define.ts';
 import { directive, isDown, lastEvent } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
@@ -8,7 +9,7 @@ import { ownUnit, runnerOf } from './runners/index.ts';
 
 /** What a start needs besides the server's file, and what no argument can give it. */
 interface HiddenStart {
-  /** The default user gets the project's password. */
+  /** The default user gets the project's password, or a new one if the project has none for it. */
   password?: true;
   /** It logs in to its primary with that password, too. */
   masterauth?: true;
@@ -25,25 +26,40 @@ const isLocked = (at: EndpointView): boolean =>
   hasUser(at, 'default') ||
   at.get('configFile')?.directives.findLast(({ name }) => name === 'requirepass')?.secret?.set === true;
 
-/** The app has a user of its own, so nothing shows whether the default user had a password. Without a full stop. */
-export function openDefaultNote(at: EndpointView): string | null {
-  const hasOwnUser = (at.target.declared?.username ?? 'default') !== 'default';
-  return hasOwnUser && !isLocked(at) && !directive(at, 'aclfile') && !hiddenLogin(at).password
-    ? 'The user default gets no password. If it had `requirepass` as an argument, add that to its file'
-    : null;
+/** The file may leave the default user open, where an argument has locked it. */
+function mayLackLogin(at: EndpointView): boolean {
+  const file = at.get('configFile');
+  if (runnerOf(at).kind !== 'process' || !file?.readable || file.sentinel || directive(at, 'aclfile')) return false;
+  // An included file that wasn't read may have the user, and a server doesn't start if it gets one twice.
+  return !(directive(at, 'include') && file.problems.length > 0) && at.target.declared?.passwordFrom === undefined;
 }
+
+/** Somebody logs in as the default user without a password. */
+const wasOpen = (at: EndpointView): boolean =>
+  at.get('auth')?.openWithoutLogin === true ||
+  at.target.declared?.adminIsOpen === true ||
+  at.target.project.targets.some(
+    (each) => each.declared?.password.set === false && !each.declared.isLoginUnknown && each.endpoint(at.subject),
+  );
+
+/** The project has a password that the default user can get. Otherwise, the start makes one up. */
+const hasDefaultPassword = ({ target: { declared } }: EndpointView): boolean =>
+  declared?.adminGiven === true || (declared?.password.set === true && (declared.username ?? 'default') === 'default');
+
+/** Its file lets in other machines without a password, and nothing shows whether an argument gave it one. */
+export const mayStartOpen = (at: EndpointView): boolean =>
+  mayLackLogin(at) &&
+  !(isLocked(at) || wasOpen(at) || hiddenLogin(at).password || waitingReplicas(at).length > 0) &&
+  directive(at, 'protected-mode') === 'no' &&
+  !bindsLoopbackOnly(directive(at, 'bind'));
 
 /** A replica that asks for a password shows that its primary had one. */
 const lockedReplica = (at: EndpointView): string | undefined =>
   at.get('localReplicas')?.replicas.find(({ version }) => version === null)?.subject;
 
 /** The replica that needs the password of the default user, if the project has only that of another user. */
-export function replicaWithoutPassword(at: EndpointView): string | undefined {
-  const { username, adminGiven } = at.target.declared ?? {};
-  return hiddenStart(at)?.password && (username ?? 'default') !== 'default' && !adminGiven
-    ? lockedReplica(at)
-    : undefined;
-}
+export const replicaWithoutPassword = (at: EndpointView): string | undefined =>
+  hiddenLogin(at).password && !hasDefaultPassword(at) ? lockedReplica(at) : undefined;
 
 /** Null if the file and the arguments of `start` are enough. */
 export function hiddenStart(at: EndpointView): HiddenStart | null {
@@ -57,25 +73,23 @@ export function hiddenStart(at: EndpointView): HiddenStart | null {
 }
 
 function hiddenLogin(at: EndpointView): HiddenStart {
-  const [file, { declared, project }] = [at.get('configFile'), at.target];
-  if (!file?.readable || file.sentinel || directive(at, 'aclfile')) return {};
-  // An included file that wasn't read may have the user, and a server doesn't start if it gets one twice.
-  if (directive(at, 'include') && file.problems.length > 0) return {};
-  if (!declared?.password.set || declared.passwordFrom !== undefined) return {};
-  const name = declared.username ?? 'default';
+  if (!mayLackLogin(at)) return {};
+  const { declared } = at.target;
+  const lines = at.get('configFile')?.directives ?? [];
+  const has = (...names: string[]): boolean => lines.some((each) => names.includes(each.name));
+  const name = declared?.password.set ? (declared.username ?? 'default') : 'default';
   const lacksUser = name !== 'default' && !hasUser(at, name);
-  const wasOpen =
-    at.get('auth')?.openWithoutLogin === true ||
-    project.targets.some((each) => each.declared?.password.set === false && each.endpoint(at.subject));
-  // The password of another user would lock out a replica.
-  const mayGuess = lacksUser && !declared.adminIsOpen && waitingReplicas(at).length === 0;
-  const hadPassword = name === 'default' || mayGuess || declared.adminGiven || lockedReplica(at) !== undefined;
-  const lacksPassword = !isLocked(at) && !wasOpen && hadPassword;
-  const has = (...names: string[]): boolean => file.directives.some((each) => names.includes(each.name));
+  // Passwords of other users protect nothing beside an open default user.
+  const hasOtherLogin = lacksUser || lines.some(({ name, values }) => name === 'user' && !values.includes('nopass'));
+  // A password that we make up would lock out a replica.
+  const mayMakeUp = hasOtherLogin && waitingReplicas(at).length === 0;
+  const hadPassword = hasDefaultPassword(at) || mayMakeUp || lockedReplica(at) !== undefined;
+  const lacksPassword = !isLocked(at) && !wasOpen(at) && hadPassword;
+  const lacksMasterauth = hasDefaultPassword(at) && has('replicaof', 'slaveof') && !has('masterauth', 'primaryauth');
   return {
     ...(lacksUser && { user: true }),
     ...(lacksPassword && { password: true }),
-    ...(lacksPassword && has('replicaof', 'slaveof') && !has('masterauth', 'primaryauth') && { masterauth: true }),
+    ...(lacksPassword && lacksMasterauth && { masterauth: true }),
   };
 }
 
@@ -94,7 +108,8 @@ export function hiddenStartNotes(at: EndpointView): string[] {
   if (config === undefined || !isDown(at) || runnerOf(at).kind !== 'process') return [];
   const { file, declaredPassword } = config;
   const { password, user, log } = hiddenStart(at) ?? {};
-  const { username, adminGiven } = at.target.declared ?? {};
+  const { username } = at.target.declared ?? {};
+  const whose = hasDefaultPassword(at) ? "your project's" : 'a new one';
   const hasLog = log || at.get('data')?.hiddenLog === 'newest';
   return [
     wouldIgnoreSnapshot(at) && `${at.subject} has \`appendonly\` on, and gets its snapshot as its append-only file.`,
@@ -102,13 +117,12 @@ export function hiddenStartNotes(at: EndpointView): string[] {
       `${at.subject} used an append-only file, so this start turns it on. To make that last, add ` +
         `\`appendonly yes\` to ${file}.`,
     password &&
-      `${file} sets no password, so it needs your project's until it restarts, from all clients. To make that ` +
+      `${file} sets no password, so the user default needs ${whose} until Redis restarts. To make that ` +
         'last, add `requirepass` there.',
     user &&
       `${file} doesn't have your app's user, so this start creates it until Redis restarts. Its old rights are ` +
-        `unknown: it may use all keys and commands${adminGiven ? ' except @admin' : ''}. To limit it and make ` +
-        `it last, add a \`user ${username}\` line there.`,
-    openDefaultNote(at)?.concat('.'),
+        "unknown: it may use all keys, but can't administer Redis or empty a database. To give it its own rights, " +
+        `add a \`user ${username}\` line there.`,
     'Any other arguments that it had are unknown, such as `maxmemory` or `masterauth`. Its usual command sets them.',
     lastEvent(at, 'became-primary') && formerReplicaNote,
     declaredPassword?.is === 'other' &&

@@ -4,7 +4,7 @@ import { hostOf } from '../live/reach.ts';
 import { isDown } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
-import { fileWithoutLog, hiddenStart, openDefaultNote } from './hidden-start.ts';
+import { fileWithoutLog, hiddenStart, mayStartOpen } from './hidden-start.ts';
 import { runnerOf } from './runners/index.ts';
 import { start } from './start.ts';
 import { type Action, diagnoseTarget, type Step } from './steps.ts';
@@ -38,13 +38,11 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
     };
   const hidden = hiddenStart(at);
   const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
-  if (hidden === null && !endangersReplica && !wouldIgnoreSnapshot(at) && !isHalfChecked(at)) {
+  const isPlain = hidden === null && !mayStartOpen(at);
+  if (isPlain && !endangersReplica && !wouldIgnoreSnapshot(at) && !isHalfChecked(at)) {
     const hasRun = runnerOf(at).kind === 'process' && at.get('log') !== undefined;
     return hasRun && action.runbook === 'restart-redis'
-      ? {
-          ...action,
-          title: [action.title, 'Add any other arguments that it had', openDefaultNote(at) ?? []].flat().join('. '),
-        }
+      ? { ...action, title: `${action.title}. Add any other arguments that it had` }
       : action;
   }
   // The runbook may not find a file that only the running server has named.
@@ -56,7 +54,7 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
       ...(runnerOf(at).needsRoot && { needsRoot: true }),
     };
   if (!hidden?.user && !hidden?.password) return action;
-  const lacking = hidden.user ? 'user' : 'password';
-  const first = `Before a start, add your app's ${lacking} to ${at.get('configFile')?.file}`;
+  const lacking = hidden.user ? "your app's user" : '`requirepass`';
+  const first = `Before a start, add ${lacking} to ${at.get('configFile')?.file}`;
   return { ...action, title: `${action.title}. ${first}` };
 }
