@@ -15,7 +15,7 @@ const none = { before: items({}), copies: [] };
 const accepted = { ...none, isAccepted: true };
 const lost = (...names: string[]) => dataDifferences(new Map(names.map((name) => [name, 'v1'])), new Map());
 const names = (differences: readonly { name: string }[]) => differences.map(({ name }) => name);
-const server = (settings: Record<string, string>) => [{ port: 1, settings, users: {}, isLinked: null }];
+const server = (settings: Record<string, string>) => [{ port: 1, settings, users: {}, rights: {}, isLinked: null }];
 
 test('each kind of difference is found, and a write without a reply is none', () => {
   const expected = items({ a: 'v1', b: 'v2', c: 'v3', d: 'v4' });

@@ -5,6 +5,7 @@ import { Judge } from './judge.ts';
 import { startNeighbour } from './neighbour.ts';
 import { Operator } from './operator.ts';
 import { Outcome } from './outcome.ts';
+import { watchReach } from './reach.ts';
 import type { Stage } from './stage.ts';
 import { Terminal } from './terminal.ts';
 import { generatorOf, prepare, stageOf, type Trial, wholeCourse } from './trial.ts';
@@ -49,6 +50,7 @@ async function play(trial: Trial, stage: Stage, app: App, terminal: Terminal, ou
   // It starts after the scene's own edits of the files.
   const checkNeighbour = await startNeighbour(stage, outcome);
   await judge.afterSetUp();
+  terminal.afterEach = watchReach(stage, outcome);
   await scene.outage?.(operator.props);
   app.start();
 

@@ -11,7 +11,6 @@ const guessesArgument = /files don't explain|if \S+ is started with `?--/i;
 const knowsOverride = /the (included file|command that starts) .*?\b(has|sets) /;
 /** It claims that the user lasts, although `requirepass` doesn't. */
 const passwordLasts = /new password still works/;
-const opensDefault = /user default gets no password/;
 const savesNothing = /(couldn't|can't) (save|write)|may not run|CONFIG REWRITE/;
 
 /** Each note, step or paragraph, on one line. */
@@ -35,7 +34,6 @@ const isAbout = (note: string, { port }: Subject): boolean => !/\.\d+:\d+/.test(
 export function warnsOf(subject: Subject, { text, status }: Answer, hasFile: boolean): boolean {
   return notesIn(text).some((note) => {
     if (subject.kind === 'user' && passwordLasts.test(note)) return false;
-    if (opensDefault.test(note) && /^(default|requirepass)$/.test(subject.name)) return true;
     const override = knowsOverride.exec(note);
     // The title of a step, which comes before the reason, names all that it changes.
     if (override !== null) return /restart/.test(note) && names(note.slice(override.index), '(--)?', subject);

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { isAboutToLink, type ServerState } from './observe.ts';
 
 const pair = (masterauth: string): ServerState[] => [
-  { port: 1, users: {}, isLinked: null, settings: { requirepass: 'right' } },
-  { port: 2, users: {}, isLinked: false, settings: { masterauth } },
+  { port: 1, users: {}, rights: {}, isLinked: null, settings: { requirepass: 'right' } },
+  { port: 2, users: {}, rights: {}, isLinked: false, settings: { masterauth } },
 ];
 
 test.each([

@@ -1,14 +1,13 @@
 import type { Redis } from 'ioredis';
 import { eventually } from '../../../../testbed/index.ts';
+import { type Access, rightsOf } from './access.ts';
 import { infoOf } from './connect.ts';
 import { type Items, itemsOf } from './items.ts';
 import type { Stage } from './stage.ts';
 
-export interface ServerState {
+export interface ServerState extends Access {
   port: number;
   settings: Readonly<Record<string, string>>;
-  /** The rules and password hashes of each user. */
-  users: Readonly<Record<string, string>>;
   /** Null for a primary. */
   isLinked: boolean | null;
 }
@@ -84,6 +83,10 @@ export async function stateOf(redis: Redis, port: number, configCommand: string)
     port,
     settings: { ...values, save },
     users: Object.fromEntries(users),
+    rights: await rightsOf(
+      redis,
+      users.map(([name = '']) => name),
+    ),
     isLinked: link === undefined ? null : link === 'up',
   };
 }

@@ -116,8 +116,8 @@ export class Stage {
     // If the app has its own user, only a run's folder has the new password of the default user.
     const runs = join(this.folder, '.rediscue/runs');
     for (const run of this.#user !== 'default' && existsSync(runs) ? readdirSync(runs) : []) {
-      const file = join(runs, run, 'password-default');
-      if (existsSync(file)) this.#users.set(readFileSync(file, 'utf8').trim(), 'default');
+      for (const file of ['password-default', 'default-password'].map((name) => join(runs, run, name)))
+        if (existsSync(file)) this.#users.set(readFileSync(file, 'utf8').trim() || 'any', 'default');
     }
     const logins = [...this.#users].map(([password, user]) => [user, password] as const).toReversed();
     return { ...this.#tls, logins: logins.toSorted(([a], [b]) => Number(b === 'default') - Number(a === 'default')) };

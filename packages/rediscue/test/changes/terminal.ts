@@ -22,6 +22,8 @@ export class Terminal {
   transcript = '';
   /** It closes during each change. What is printed afterwards is still read, as with nohup. */
   closing: { cue: () => Promise<Cue>; onEnd: (status: number | null) => void } | null = null;
+  /** Gets each command that has ended. */
+  afterEach: (line: string) => void = () => undefined;
   readonly #stage: Stage;
   readonly #program: { program?: string[] };
   readonly #admin: { REDIS_ADMIN_URL?: string; REDIS_REPLICA_URL?: string } = {};
@@ -63,6 +65,7 @@ export class Terminal {
     if (isClosed) this.closing?.onEnd(status);
     const signal = status === null || status === 130 ? interruption?.signal : undefined;
     this.transcript += `$ rediscue ${line}\n${stdout}${stderr}[${signal ?? `exit ${status}`}]\n`;
+    this.afterEach(`rediscue ${line}`);
     const { adminUrl } = stage.started;
     if (adminUrl && /set\s+REDIS_REPLICA_URL/i.test(stdout)) {
       this.#admin.REDIS_REPLICA_URL = adminUrl.replace(/\d+$/, String(this.#stage.servers.at(-1)?.port));

@@ -1,6 +1,7 @@
 import { seeded, type World } from '../../../../testbed/index.ts';
 import type { App } from './app.ts';
 import { type Course, courseOf } from './course.ts';
+import type { ServerState } from './observe.ts';
 import { setupOf, type Trait } from './past/traits.ts';
 import type { Props, Scene } from './scene.ts';
 import { Stage } from './stage.ts';
@@ -10,6 +11,8 @@ import type { Runner, Topology } from './stage-options.ts';
 export interface Control {
   /** Settings and users that are different afterwards. */
   changed: ReadonlySet<string>;
+  /** The servers afterwards. */
+  restarted: readonly ServerState[];
   locksAppOut: boolean;
   /** Only in a scene that is about this. */
   changesData: boolean;

@@ -120,6 +120,18 @@ test("a start by its file uses the project's password, and asks if the server wo
   expect(stranger('GET', 'order:1')).toBe('1');
 });
 
+test('no second server is started on the files of one that runs on another port', async () => {
+  const folder = join(project, String(primary));
+  await start(replica, [], '--dir', project, '--appendonly', 'yes');
+  mkdirSync(folder);
+  writeFileSync(join(folder, 'redis.conf'), `port ${primary}\ndir ${project}\nappendonly yes\n`);
+  const refused = await run(null, 'run', 'restart-redis', ...byFile(), '--yes');
+  expect(refused).toMatchObject({ status: 3, stdout: expect.stringMatching(/already\s+uses/) });
+  expect(stranger('PING')).toBe('');
+  appendFileSync(join(folder, 'redis.conf'), 'appendfilename other.aof\ndbfilename other.rdb\n');
+  expect(await run(null, 'run', 'restart-redis', ...byFile(), '--yes')).toMatchObject({ status: 0 });
+});
+
 test('a server whose relative data folder is beside its file starts there', async () => {
   const folder = join(project, String(primary));
   mkdirSync(join(folder, 'data'), { recursive: true });

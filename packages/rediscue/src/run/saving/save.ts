@@ -99,17 +99,18 @@ async function saveInConf(at: RunServer, names: string[], noted: NotedStart, fol
       return noted.containerAddresses?.includes(host) ? byAddress(noted.roleFile ?? start.file, host) : [];
     if (why !== null) return failed(name, noted.onHost || start.file || 'its file', why);
     if (isExplained(after, name) !== false) return override ?? [];
-    if (needsNoLine(noted, name)) return override ?? (name in noted.given ? null : byInclude(after, name, '')) ?? [];
+    if (needsNoLine(noted, name, names))
+      return override ?? (name in noted.given ? null : byInclude(after, name, '')) ?? [];
     return byInclude(after, name, valueFor(name)) ?? failed(name, start.file, `its file still has another ${name}`);
   });
   return [...elsewhere, ...left];
 }
 
 /** A cluster keeps roles itself, and a password that an argument gives doesn't belong into a file. */
-function needsNoLine({ start, given }: NotedStart, name: string): boolean {
+function needsNoLine({ start, given }: NotedStart, name: string, names: readonly string[]): boolean {
   if (name === 'replicaof') return start.info('cluster_enabled') === '1';
   // It is saved with the default user, whose line overrides it.
-  if (name === 'requirepass')
+  if (name === 'requirepass' && (names.includes('user default') || given[name]?.isSure))
     return (name in given && linesFor(start, name).length === 0) || includedLine(start, name) !== null;
   const isGiven = given[name]?.isSure === true && given[name].digest === digestOf(name, start.values.get(name) ?? '');
   return isGiven && name === 'masterauth' && linesFor(start, name).length === 0;
@@ -192,7 +193,8 @@ async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<
   const isAlwaysWritten = (name: string) => isDeclaredOnce(name) || (name === 'save' && names.includes(name));
   const open = [...names, ...partners].filter(
     (name) =>
-      isAlwaysWritten(name) || (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name)),
+      isAlwaysWritten(name) ||
+      (start.values.has(name) && !isExplained(start, name) && !needsNoLine(noted, name, names)),
   );
   const allowed = open.filter((name) => !(noted.isPublic && isSecretSetting(name)));
   const lines = new Map(allowed.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));

@@ -27,7 +27,7 @@ export async function controlOf(trial: Trial): Promise<Control> {
     throw new Error('a restart lets the replica log in, and destroys the only copy');
   const changesData = dataDifferences(dataBefore, await readData()).length > 0;
   const reply = await stage.sendAsApp('SET', 'order:1', 'paid').catch(() => null);
-  return { changed, locksAppOut: reply === null, changesData };
+  return { changed, restarted: after, locksAppOut: reply === null, changesData };
 }
 
 /** Adds the control run. Traits that contradict each other or the scene are left out. */

@@ -59,15 +59,39 @@ test.each(places)('with a user in %s, no advice has CONFIG REWRITE', async (_, p
   expect(text).not.toContain('CONFIG REWRITE');
 });
 
-test.each(places)('a failover names the role in %s, and stays', async (_, place, named) => {
+test.each(places)('a failover stops for a role in %s, unless it is temporary', async (_, place, named) => {
   const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
   const replica = await startServer(world, place(`replicaof 127.0.0.1 ${primary.port}`));
   await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
   const rediscue = commandsFor(primary);
   // Saving something else must not hide where the role comes from.
   expect(await rediscue('config apply timeout=300 --yes')).toMatchObject({ status: 0 });
-  expect(await rediscue('run promote-replica --yes')).toEqual(says(1, named));
+  const refused = await rediscue('run promote-replica --yes');
+  expect(refused).toEqual(says(3, 'would copy each other'));
+  expect(String(await replica.call('ROLE'))).toMatch(/^slave/);
+  expect(await rediscue(`${/run promote-replica --set.*=yes/.exec(refused.text)} --yes`)).toEqual(says(1, named));
   expect(String(await replica.call('ROLE'))).toMatch(/^master/);
+});
+
+test.each([
+  ['alone', {}],
+  ['beside other arguments', asArgument('timeout 900')],
+])('a replica still logs in after a restart, if the passwords were set by hand, %s', async (_, options) => {
+  const password = world.secret();
+  const config = { 'repl-diskless-sync-delay': '0' };
+  const primary = await startServer(world, { config, ...options });
+  const replica = await startServer(world, {
+    config: { ...config, replicaof: `127.0.0.1 ${primary.port}` },
+    ...options,
+  });
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  for (const server of [primary, replica])
+    await server.call('CONFIG', 'SET', 'masterauth', password, 'requirepass', password);
+  expect(await commandsFor(primary, `:${password}@`)('run promote-replica --yes')).toEqual(says(0, 'Done'));
+  for (const server of [primary, replica]) await server.stop('SIGKILL');
+  for (const server of [replica, primary]) await server.start();
+  const client = await replica.client({ password });
+  await expect.poll(async () => String(await client.call('INFO')), { timeout: 30_000 }).toContain('state=online');
 });
 
 test('a replica that lacks the user is named when it keeps its memory limit', async () => {
@@ -159,7 +183,8 @@ test('a file that two servers read gets no role', async () => {
   await startServer(world, { through: ['sh', '-c', `exec "$0" ${primary.configFile} ${options}`] });
   await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
   const old = readFileSync(primary.configFile, 'utf8');
-  expect(await commandsFor(primary)('run promote-replica --yes')).toEqual(says(1, 'with another server'));
+  const promote = 'run promote-replica --set temporary=yes --yes';
+  expect(await commandsFor(primary)(promote)).toEqual(says(1, 'with another server'));
   expect(readFileSync(primary.configFile, 'utf8')).toBe(old);
 });
 

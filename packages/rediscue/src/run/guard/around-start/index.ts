@@ -14,6 +14,7 @@ import { beforeFile, nothingKnown } from '../../restart/before.ts';
 import { logBefore, withServersReason } from '../../restart/failed-start.ts';
 import { Keeper, saveForStart } from '../../restart/keep.ts';
 import { isRefusedLogin } from '../../restart/login.ts';
+import { refuseSecondServer } from '../../restart/other-server.ts';
 import { savedLive } from '../../runners/processes/live-settings.ts';
 import { answers, isListening, runs } from '../../servers/answers.ts';
 import { primaryOf } from '../../servers/role.ts';
@@ -47,6 +48,8 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
   if (!isAhead || (running && at === null))
     return withServersReason(start, await logBefore(start, earlier?.live ?? null), tools, work);
 
+  // One that listens is the server itself, which the step stops first.
+  if (at === null && !(await isListening(server, tools))) await refuseSecondServer(start, tools);
   const before = at === null ? nothingKnown() : await readServer(at, tools);
   // The first attempt may have changed settings, to make the server save.
   if (earlier?.live && earlier.runId === before.runId)

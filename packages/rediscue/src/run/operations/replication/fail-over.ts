@@ -7,7 +7,6 @@ import { runErrors } from '../../contract/errors.ts';
 import { clientsLeftOn } from '../../harms/readonly.ts';
 import { defineOperation, losesNothing, type Result } from '../../plan/operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
-import { keepRole } from '../../saving/keep-role.ts';
 import { bothOrNeither, rolesIn, writeRole } from '../../saving/mounted-role.ts';
 import { redisCli } from '../../servers/by-hand.ts';
 import { hasHistoryOf, hostAndPort, leadsTo, primaryOf } from '../../servers/role.ts';
@@ -18,6 +17,7 @@ import { leaseMs, WritePause } from '../../servers/write-pause.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { isHalfSaved, markSaving, repairHalfSaved, savingRoles, unmarkSaving } from './half-saved.ts';
+import { keepRole } from './keep-role.ts';
 
 const Input = z.object({
   from: z.string(),

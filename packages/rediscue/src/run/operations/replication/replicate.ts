@@ -3,7 +3,6 @@ import { until } from '../../../common/time/wait.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { defineOperation, type Result } from '../../plan/operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
-import { keepRole } from '../../saving/keep-role.ts';
 import { runs } from '../../servers/answers.ts';
 import { redisCli } from '../../servers/by-hand.ts';
 import { hostAndPort, onlyOn, primaryOf, refuseReturned } from '../../servers/role.ts';
@@ -12,6 +11,7 @@ import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
 import { exchange } from './fail-over.ts';
 import { isHalfSaved } from './half-saved.ts';
+import { keepRole } from './keep-role.ts';
 
 const Input = z.object({
   server: z.string(),

@@ -13,7 +13,6 @@ import {
   text,
 } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
-import { keepRole } from '../../saving/keep-role.ts';
 import { runs } from '../../servers/answers.ts';
 import { currentPrimary, primaryOf } from '../../servers/role.ts';
 import { type RunServer, refusalIn } from '../../servers/server.ts';
@@ -21,6 +20,7 @@ import { steadily } from '../../servers/steadily.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { WritePause } from '../../servers/write-pause.ts';
 import { demote } from './clients.ts';
+import { keepRole } from './keep-role.ts';
 
 /** Once Sentinel fails over, the old primary loses what it takes. If we are killed, its clients can leave meanwhile. */
 export const pauseMs = 30_000;
@@ -93,7 +93,7 @@ async function keepPromoted(to: string, old: string, tools: Tools): Promise<void
   if ((await steadily(to, tools, primaryOf).catch(() => null)) !== old) return;
   await steadily(to, tools, async (server) => {
     await server.call('REPLICAOF', 'NO', 'ONE');
-    await keepRole(server, { folder: '' });
+    await keepRole(server, { ...tools, folder: '' });
   });
 }
 
@@ -115,7 +115,7 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
   const connected = await steadily(old, tools, async (server) =>
     (await primaryOf(server)) === to ? '' : demote(server, to),
   );
-  const kept = await steadily(old, tools, (server) => keepRole(server, { folder: '' }));
+  const kept = await steadily(old, tools, (server) => keepRole(server, { ...tools, folder: '' }));
   return `${kept.text}${connected}`;
 }
 

@@ -1,15 +1,11 @@
 import { replicaAtStart } from '../../../diagnose/judge/causes/config/next-starts.ts';
-import { whyNotRewritten } from '../../../diagnose/judge/causes/fixes/saving-way.ts';
-import { canRewrite } from '../../../diagnose/judge/causes/fixes/server.ts';
-import { runningContainer } from '../../../diagnose/judge/causes/live/containers.ts';
-import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Operation } from '../../plan/operation.ts';
 import { defineRunbook, type Situation } from '../../plan/runbook.ts';
 import { diffFor, replicaOption } from '../../saving/left-to-do.ts';
-import { roleFileOf } from '../../saving/mounted-role.ts';
 import { hostAndPort } from '../../servers/role.ts';
 import { inCluster } from './cluster.ts';
 import { compared, withClosedReplicas } from './compare.ts';
+import { isReadOnly } from './pinned-role.ts';
 import { withoutSentinel } from './replicated.ts';
 import { withSentinel } from './sentinel.ts';
 import { inStack } from './stack.ts';
@@ -25,9 +21,15 @@ export const promoteReplica = defineRunbook({
     to: { what: 'The new primary. Default: the replica with the newest data.', example: '10.0.0.7:6379' },
     fenced: { what: '`yes`: the old primary is switched off for good. You have checked that.', example: 'yes' },
     'accept-data-loss': { what: 'yes: also if the replica lacks keys, or has never copied the data.', example: 'yes' },
+    temporary: { what: 'yes: also if the new primary becomes a replica again when it restarts.', example: 'yes' },
   },
-  plan: async (surveyed, { to = null, fenced, 'accept-data-loss': accepted }) => {
-    const given = { to, isFenced: fenced === 'yes', acceptsDataLoss: accepted === 'yes' };
+  plan: async (surveyed, { to = null, fenced, 'accept-data-loss': accepted, temporary }) => {
+    const given = {
+      to,
+      isFenced: fenced === 'yes',
+      acceptsDataLoss: accepted === 'yes',
+      isTemporary: temporary === 'yes',
+    };
     // The servers of a stack get their users and settings from one description.
     const ofStack = await inStack(surveyed, given);
     if (ofStack !== null) return ofStack;
@@ -40,12 +42,6 @@ export const promoteReplica = defineRunbook({
     return { ...plan, diff: plan.operations.flatMap((operation) => roleEdits(operation, situation)) };
   },
 });
-
-/** Neither it nor we can write its role into its container's file. */
-const isReadOnly = (at: EndpointView, project: string): boolean =>
-  runningContainer(at) !== undefined &&
-  (canRewrite(at) === false || whyNotRewritten(at) !== null) &&
-  roleFileOf(at, project) === undefined;
 
 /** The edits for a server that becomes a primary, although each start makes it a replica. */
 function roleEdits({ kind, input }: Operation, { view, project }: Situation): string[] {

@@ -11,6 +11,8 @@ export interface PromotionOptions {
   isFenced: boolean;
   /** Also a replica that lacks keys, or has no copy of the data. */
   acceptsDataLoss: boolean;
+  /** Also a replica whose new role can't be saved. */
+  isTemporary?: boolean;
 }
 
 /** The named one of the servers that can become the primary. Throws `run/bad-parameter`. */

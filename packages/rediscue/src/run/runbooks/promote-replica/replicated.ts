@@ -22,6 +22,7 @@ import { lossBy } from './empty-replica.ts';
 import { findLacking } from './lacking-keys.ts';
 import { lastingNames, listedAddress, namesOf } from './names.ts';
 import { isStopped, named, notFenced, type PromotionOptions } from './options.ts';
+import { refuseRing } from './pinned-role.ts';
 
 /** Replicas that no Sentinel and no cluster manages. */
 export async function withoutSentinel(situation: Situation, options: PromotionOptions): Promise<Promotion> {
@@ -78,6 +79,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
     await refuseWithSentinels(old.subject, situation);
     // Without CONFIG, only the failover shows that. It is aborted then.
     if (![old, best.at].some(lacksConfig)) await refuseWithoutPassword(old.subject, best.name, situation);
+    if (!options.isTemporary) await refuseRing(best.at, best.name, old.subject, situation);
     const from = old.subject;
     return {
       ...about,

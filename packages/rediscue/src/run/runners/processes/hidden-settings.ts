@@ -21,8 +21,8 @@ export const HiddenSettings = z.object({
 });
 export type HiddenSettings = z.infer<typeof HiddenSettings>;
 
-/** Its old rights are unknown. These are enough for an app, and give no control of the server or of whole databases. */
-const appRights = '~* &* +@all -@admin -flushall -flushdb -swapdb -migrate';
+/** Its old rights are unknown. These are what apps usually get. Many clients need INFO to connect. */
+const appRights = '~* &* +@all -@admin -@dangerous +info';
 
 /** Any bytes, as one word of a configuration. */
 const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;

@@ -121,7 +121,7 @@ export function hiddenStartNotes(at: EndpointView): string[] {
         'last, add `requirepass` there.',
     user &&
       `${file} doesn't have your app's user, so this start creates it until Redis restarts. Its old rights are ` +
-        "unknown: it may use all keys, but can't administer Redis or empty a database. To give it its own rights, " +
+        'unknown: it may use all keys, but no @dangerous command, such as KEYS. To give it its own rights, ' +
         `add a \`user ${username}\` line there.`,
     'Any other arguments that it had are unknown, such as `maxmemory` or `masterauth`. Its usual command sets them.',
     lastEvent(at, 'became-primary') && formerReplicaNote,

@@ -1,0 +1,44 @@
+import { isExplained, linesFor } from '../../../diagnose/judge/causes/config/server-start.ts';
+import { storageOf, storingServer } from '../../acl/storage.ts';
+import { hasPublicFile } from '../../passwords/save.ts';
+import { type NotedStart, noteStart } from '../../saving/arguments.ts';
+import { resultOf, type SavingResult, save } from '../../saving/save.ts';
+import { primaryOf } from '../../servers/role.ts';
+import type { RunServer } from '../../servers/server.ts';
+import type { Tools } from '../../servers/tools.ts';
+
+/** Saves the new role, with both sides of a replica's login. `text` is a sentence if a restart undoes it. */
+export async function keepRole(server: RunServer, tools: Tools): Promise<SavingResult> {
+  const noted = await noteStart(server, tools.folder);
+  const login = (await primaryOf(server)) === null ? [] : ['masteruser', 'masterauth'];
+  const accepted = await unsavedLogins(server, noted);
+  const needed = [...login.filter((name) => isOnlyInMemory(noted, name)), ...accepted];
+  const isPublic = needed.length > 0 && (await hasPublicFile(server, tools));
+  const saving = await save(server, ['replicaof', ...login, ...accepted], tools.folder, isPublic);
+  const unsaved = saving.unsaved.filter(({ name }) => name === 'replicaof' || needed.includes(name));
+  const role = unsaved.find(({ name, isSure }) => name === 'replicaof' && isSure);
+  const why = saving.hasFile ? role?.why : 'it has no configuration file';
+  return {
+    ...resultOf(server.name, { ...saving, unsaved }),
+    // Sentinels give a server its role again.
+    ...(saving.isManaged && { unsaved: null }),
+    text: why === undefined ? '' : `. After a restart, ${server.name} has its old role again: ${why}`,
+  };
+}
+
+const isOnlyInMemory = ({ start, given }: NotedStart, name: string): boolean =>
+  isExplained(start, name) === false && !given[name]?.isSure;
+
+/** What lets a replica in, if it was only set in memory. Without it, the replica's saved password would be refused. */
+async function unsavedLogins(server: RunServer, noted: NotedStart): Promise<string[]> {
+  const { start, given } = noted;
+  const user = start.values.get('masteruser') || 'default';
+  if (user !== 'default') {
+    const isSaved = `user ${user}` in given || (await storageOf(await storingServer(server), user)).saved !== null;
+    return isSaved ? [] : [`user ${user}`];
+  }
+  if (!start.values.get('requirepass') || !isOnlyInMemory(noted, 'requirepass')) return [];
+  // Both override `requirepass`.
+  if (start.values.get('aclfile')) return ['user default'];
+  return linesFor(start, 'user default').length > 0 ? ['requirepass', 'user default'] : ['requirepass'];
+}
