@@ -1,6 +1,6 @@
 import { readdir, readFile, rm, rmdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { ignoresAll } from '../common/files/hide-from-git.ts';
+import { ignoresAll } from '../common/files/keep-private.ts';
 import { scratchPrefix } from '../redis/scratch-server.ts';
 import { layout } from './layout.ts';
 import { ownFiles } from './own-files.ts';

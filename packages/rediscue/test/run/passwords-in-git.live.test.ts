@@ -34,7 +34,7 @@ async function urlWithPassword(): Promise<string> {
 }
 
 test.each(['run rotate-passwords', 'acl rotate --reconnect'])(
-  '%s names tracked code, no ignored file',
+  '%s writes no new password into tracked code',
   async (line) => {
     const url = await urlWithPassword();
     write('.env', `REDIS_URL=${url}\n`);
@@ -42,18 +42,22 @@ test.each(['run rotate-passwords', 'acl rotate --reconnect'])(
     write('.gitignore', '.env\napp.py\n');
     git('init', '-q');
     git('add', '--force', 'app.py');
-    for (const flag of ['--dry-run', '--yes']) expect(await warnedOf(...line.split(' '), flag)).toEqual(['app.py']);
-    expect(readFileSync(join(folder, 'app.py'), 'utf8')).toMatch(/:[0-9a-f]{64}@/);
+    const environment = { DOCKER_HOST: 'unix:///nonexistent' };
+    const { status, stdout, stderr } = await runCommand(world, [...line.split(' '), '--yes'], { folder, environment });
+    expect(status).not.toBe(0);
+    expect(stdout + stderr).toMatch(/git\s+tracks\s+app\.py/);
+    expect(readFileSync(join(folder, 'app.py'), 'utf8')).toContain(url);
   },
 );
 
-test('a first password in the file of the server is named too', async () => {
+test('an env file that git has not got yet is ignored, and the file of the server is named', async () => {
   const { port, configFile } = await startServer(world);
   folder = dirname(configFile);
   write('.env', `REDIS_URL=redis://127.0.0.1:${port}/0\n`);
   git('init', '-q');
   for (const flag of ['--dry-run', '--yes'])
-    expect(await warnedOf('run', 'set-app-password', flag)).toEqual([basename(configFile), '.env']);
+    expect(await warnedOf('run', 'set-app-password', flag)).toEqual([basename(configFile)]);
+  expect(git('check-ignore', '.env')).toBe('.env\n');
 });
 
 test('there is no warning without a repository, and a broken one stops nothing', async () => {
@@ -112,4 +116,15 @@ test.each([
   write('.gitignore', '/.env\ndist\n');
   await output('undo', '--yes');
   expect([read('compose.yaml'), existsSync(join(folder, '.env'))]).toEqual([compose, false]);
+});
+
+test('a rotation moves the password out of a tracked compose file', async () => {
+  const url = await urlWithPassword();
+  const environment = `environment: { REDIS_URL: "${url}" }`;
+  write('compose.yaml', `services:\n  app:\n    image: shop\n    network_mode: host\n    ${environment}\n`);
+  git('init', '-q');
+  git('add', '.');
+  await output('run', 'rotate-passwords', '--yes');
+  expect(read('compose.yaml')).toMatch(/:\$\{REDIS_PASSWORD:\?\}@/);
+  expect([read('.env'), read('.gitignore')]).toEqual([expect.stringMatching(/=[0-9a-f]{64}\n$/), '/.env\n']);
 });

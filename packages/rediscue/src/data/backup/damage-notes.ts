@@ -1,8 +1,9 @@
 // `diagnose` only knows the store of rediscue.yaml. So a project notes each other store in which damage was found.
 
-import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, writeFile } from 'node:fs/promises';
+import { readFileSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { writeWhole } from '../../common/files/whole-file.ts';
 import { signalWithin } from '../../common/time/deadline.ts';
 import { jsonText } from '../../common/values/json.ts';
@@ -34,8 +35,7 @@ export async function noteDamage(store: BackupStore, project: string, signal: Ab
     else if (stores.length === noted.length) return;
     const file = fileIn(project);
     await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-    const ignored = join(dirname(file), '.gitignore');
-    if (!existsSync(ignored)) await writeFile(ignored, '*\n');
+    hideFolder(dirname(file));
     await writeWhole(file, jsonText(stores));
   } catch {
     // The store itself has the mark, and `backup list` shows it.

@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ignoresAll } from '../../common/files/hide-from-git.ts';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { keepOwner } from '../../common/os/file-owner.ts';
 
 /** Beside its original, a copy of `.env` would have a name that git doesn't ignore. */
@@ -17,8 +17,7 @@ export function oldFileName(file: string, time: string, project: string): string
 
 export function createOldFiles(project: string): void {
   const folder = join(project, oldFiles);
-  const ignore = join(folder, '.gitignore');
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeFileSync(ignore, ignoresAll);
-  for (const each of [dirname(folder), folder, ignore]) keepOwner(each);
+  for (const each of [dirname(folder), folder]) keepOwner(each);
+  hideFolder(folder);
 }

@@ -1,5 +1,6 @@
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { giveBackAll, keepOwner } from '../../common/os/file-owner.ts';
 import { isRoot } from '../../common/os/root.ts';
 import {
@@ -36,8 +37,7 @@ export class Journal implements Disposable {
   /** Gives the run the next free ID of its runbook: `raise-memory-limit-2`. */
   static begin(runs: string, start: Omit<RunStart, 'schema' | 'id'> & Required<Pick<RunStart, 'described'>>): Journal {
     mkdirSync(runs, { recursive: true, mode: 0o700 });
-    // Copies of data and of settings belong into no repository.
-    writeFileSync(join(runs, '.gitignore'), '*\n');
+    hideFolder(runs);
     const id = freeId(runs, start.runbook);
     const folder = join(runs, id);
     const first = { event: 'begun', schema: 1, id, ...start, asRoot: isRoot() } as const;

@@ -2,6 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { keepOwner } from '../../common/os/file-owner.ts';
 import { dayMs } from '../../common/time/duration.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -42,7 +43,7 @@ const fileOf = (runs: string, id: string): string => join(plansIn(runs), `${id}.
 export function savePlan(runs: string, plan: Omit<SavedPlan, 'schema' | 'id'>): string {
   const folder = plansIn(runs);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeFileSync(join(runs, '.gitignore'), '*\n');
+  hideFolder(runs);
   for (const name of readdirSync(folder)) if (isOld(join(folder, name))) rmSync(join(folder, name), { force: true });
   const id = `${plan.runbook}-${randomBytes(6).toString('hex')}`;
   // A runbook may know more about its plan than can be saved.

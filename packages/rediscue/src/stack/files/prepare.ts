@@ -1,6 +1,6 @@
 import { chmod, mkdir, readdir, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { ignoresAll } from '../../common/files/hide-from-git.ts';
+import { hideFromBuilds, ignoresAll } from '../../common/files/keep-private.ts';
 import { writeWhole } from '../../common/files/whole-file.ts';
 import { jsonText } from '../../common/values/json.ts';
 import { certificatesFor } from '../certificates/index.ts';
@@ -54,6 +54,7 @@ export async function prepare(
   };
   // The folder is inside a project, and holds secrets and data.
   await revise(null, files.gitignore, (existing) => ({ text: existing ?? ignoresAll, edits: [] }));
+  if (!dryRun) hideFromBuilds(folder);
   await revise(null, files.secrets, () => ({ text: jsonText(secrets), edits: [] }));
   if (stack.tls) {
     const { authority, server } = await certificatesFor(files, stack);

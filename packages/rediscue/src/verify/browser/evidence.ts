@@ -1,6 +1,7 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import type { Page } from 'playwright-core';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { hideSecrets } from '../../common/secrets/known-secrets.ts';
 import { masker } from '../../common/secrets/mask-log.ts';
 import type { Subject } from '../subject.ts';
@@ -29,7 +30,7 @@ async function screenshot(page: Page, home: string): Promise<string | null> {
   try {
     const image = await page.screenshot({ timeout: timeoutMs });
     await mkdir(home, { recursive: true, mode: 0o700 });
-    await writeFile(join(home, '.gitignore'), '*\n');
+    hideFolder(home);
     // An older file would keep its permissions.
     await rm(file, { force: true });
     await writeFile(file, image, { mode: 0o600, flag: 'wx' });

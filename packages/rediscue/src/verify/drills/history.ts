@@ -1,5 +1,6 @@
-import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import { writeWhole } from '../../common/files/whole-file.ts';
 import { keepOwner } from '../../common/os/file-owner.ts';
 import type { DrillTrace } from '../../facts/servers/harm.ts';
@@ -15,9 +16,9 @@ export function makeDrillsFolder(project: string): string {
   const folder = drillsOf(project);
   if (existsSync(folder)) return folder;
   mkdirSync(folder, { recursive: true, mode: 0o700 });
-  writeFileSync(join(folder, '.gitignore'), '*\n');
   // After a drill as root, the next one may be that of the project's own user.
-  for (const each of [dirname(folder), folder, join(folder, '.gitignore')]) keepOwner(each);
+  for (const each of [dirname(folder), folder]) keepOwner(each);
+  hideFolder(folder);
   return folder;
 }
 

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readdir, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { hideFolder } from '../../common/files/keep-private.ts';
 import type { Acknowledger } from '../on-call/acknowledged.ts';
 
 /** The agent's own folder in a project: what it remembers, and its token. */
@@ -10,9 +11,7 @@ export const homeOf = (project: string): string => join(project, '.rediscue', 'w
 export async function prepareHome(project: string): Promise<string> {
   const home = homeOf(project);
   await mkdir(home, { recursive: true, mode: 0o700 });
-  await writeFile(join(home, '.gitignore'), '*\n', { flag: 'wx' }).catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'EEXIST') throw error;
-  });
+  hideFolder(home);
   return home;
 }
 

@@ -3,7 +3,7 @@ import { constants, type Dirent, existsSync } from 'node:fs';
 import { type FileHandle, link, lstat, mkdir, open, readdir, rename, rmdir, stat, unlink } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isSystemError, reason } from '../../../common/errors/system-error.ts';
-import { hideFromGit } from '../../../common/files/hide-from-git.ts';
+import { hideFiles, hideFolder } from '../../../common/files/keep-private.ts';
 import { giveBack } from '../../../common/os/file-owner.ts';
 import { isDenied, storeErrors } from './errors.ts';
 import { measured } from './measured.ts';
@@ -17,11 +17,21 @@ const syncedBytes = 8 * 1024 * 1024;
 const draftEnding = '.unfinished';
 
 /** A folder as a store: files of their owner alone. The folder itself is made when something is first put. */
-export function folderStore(root: string, isHiddenFromGit = false): BackupStore {
+export function folderStore(root: string, isInProject = false): BackupStore {
   const pathOf = (name: string) => join(root, name);
 
   async function assertExists(): Promise<void> {
     if ((await failing('reading', () => unlessGone(stat(root)))) === null) throw storeErrors.missing({ address: root });
+  }
+
+  const hidden = new Set<string>();
+  /** A folder that was there may be shared with other files. Names of one kind differ only from their date on. */
+  async function hide(name: string): Promise<void> {
+    const pattern = name.replace(/\/.*/, '').replace(/(?<=.)\d.*/, '*');
+    if (hidden.has(pattern)) return;
+    hidden.add(pattern);
+    if (isInProject && !existsSync(root)) await makeFolder(root).then(() => hideFolder(root));
+    else await makeFolder(root).then(() => hideFiles(root, pattern));
   }
 
   async function put(
@@ -35,8 +45,7 @@ export function folderStore(root: string, isHiddenFromGit = false): BackupStore 
     return measured(content, signal, (chunks) =>
       failing('writing to', async () => {
         try {
-          // A folder that was there may be shared with other files.
-          if (isHiddenFromGit && !existsSync(root)) await makeFolder(root).then(() => hideFromGit(root));
+          await hide(name);
           await write(draft, chunks);
           await publish(draft, target, ifAbsent === true);
         } catch (error) {

@@ -9,7 +9,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
  * The store that a text names: a folder, or `s3://bucket/prefix` with credentials from the environment. Connects to
- * nothing yet. A new folder inside `project` is kept out of `git add`, as it holds all data. Throws
+ * nothing yet. A new folder inside `project` is kept out of git even before there is a repository. Throws
  * `store/bad-address`.
  */
 export async function openStore(address: string, environment: Environment, project?: string): Promise<BackupStore> {

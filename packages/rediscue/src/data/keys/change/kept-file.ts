@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { hideFromGit } from '../../../common/files/hide-from-git.ts';
+import { hideFiles, hideFolder } from '../../../common/files/keep-private.ts';
 
 /** The folder of files with deleted keys, unless one is named. */
 const usualFolder = 'deleted-keys';
@@ -10,12 +10,11 @@ const usualFolder = 'deleted-keys';
 export const keptName = (given: string | undefined): string =>
   given ?? `${usualFolder}/${new Date().toISOString().replace(/[-:]|\.\d+/g, '')}.resp`;
 
-/** Makes the usual folder, so that `git add` doesn't find the data. */
+/** Makes the usual folder, and keeps the data out of git and image builds. */
 export async function prepareFor(name: string, folder: string): Promise<void> {
-  if (dirname(name) !== usualFolder) return;
-  const path = resolve(folder, usualFolder);
-  await mkdir(path, { recursive: true, mode: 0o700 });
-  await hideFromGit(path);
+  const path = resolve(folder, dirname(name));
+  if (dirname(name) === usualFolder) await mkdir(path, { recursive: true, mode: 0o700 }).then(() => hideFolder(path));
+  else hideFiles(path, basename(name));
 }
 
 /**

@@ -1,6 +1,5 @@
 import { realpath } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, relative, resolve, sep } from 'node:path';
-import { bytesOf } from '../../../common/files/bytes-of.ts';
 import { repositoryOf } from '../../../common/files/in-repository.ts';
 import { findProgram } from '../../../common/os/find-program.ts';
 import type { Harm } from '../../plan/operation.ts';
@@ -61,14 +60,6 @@ export async function gitStateOf(file: string, tools: GitTools): Promise<GitStat
   return (await statusOf('ls-files', '--error-unmatch')) === 0 ? 'tracked' : 'untracked';
 }
 
-/** Git tracks this redis.conf, and it has no password so far. */
-export async function takesNoPassword(file: string | undefined, tools: GitTools): Promise<boolean> {
-  const text = file === undefined ? null : bytesOf(resolve(tools.project, file));
-  if (
-    file === undefined ||
-    text === null ||
-    /^\s*(requirepass|(master|primary)auth)\s+(?!["']{2})\S/im.test(String(text))
-  )
-    return false;
-  return (await gitStateOf(file, tools)) === 'tracked';
-}
+/** Git tracks this redis.conf. */
+export const takesNoPassword = async (file: string | undefined, tools: GitTools): Promise<boolean> =>
+  file !== undefined && (await gitStateOf(file, tools)) === 'tracked';

@@ -1,5 +1,6 @@
 import { join, posix } from 'node:path';
 import { bytesOf } from '../../../common/files/bytes-of.ts';
+import { isSourceCode } from '../../../common/names/source-code.ts';
 import { quoted } from '../../../common/text/quoted.ts';
 import type { ProgramFact } from '../../../facts/index.ts';
 import { envFileOf } from '../../../facts/project/compose-env-file.ts';
@@ -9,13 +10,15 @@ import { savedModel } from './clients.ts';
 import type { Draft } from './drafts.ts';
 import { type GitTools, gitStateOf } from './in-git.ts';
 
+const isEnvFile = (file: string): boolean => /(^|[/.])env(\.|$)/.test(file) && !isSourceCode(file);
+
 const formsOf = (password: string | null): string[] =>
   password ? [...new Set([password, encodeURIComponent(password)])] : [];
 
 /**
- * Takes a new password out of each file that git has, unless the old one stood there. A compose file refers to an
- * ignored env file instead, which is added to `drafts`. Returns the drafts for which that isn't possible, each with
- * the tracked file that would get the password.
+ * Takes a new password out of each file that git has. A compose file refers to an ignored env file instead, which is
+ * added to `drafts`. So is the `.gitignore` for an env file that git doesn't have yet. Returns the drafts for which
+ * that isn't possible, each with the tracked file that would get the password.
  */
 export async function keepOutOfGit(
   drafts: Draft[],
@@ -23,18 +26,17 @@ export async function keepOutOfGit(
   tools: GitTools,
 ): Promise<Map<string, string>> {
   const tracked = new Map<string, string>();
-  const { programs, targets } = await savedModel(tools.project);
-  const old = [...changes.map((each) => each.old), ...targets.map(({ target }) => target.credentials.password)];
+  const { programs } = await savedModel(tools.project);
   for (const draft of [...drafts]) {
     const { file, before, lines } = draft;
     const added = changes
       .flatMap(({ next }) => formsOf(next))
       .filter((text) => !before.includes(text) && lines.some((line) => line.includes(text)));
-    const isReplaced = (text: string) => String(before).split(text).length > lines.join().split(text).length;
-    if (added.length === 0 || old.flatMap(formsOf).some(isReplaced)) continue;
+    if (added.length === 0) continue;
     const state = await gitStateOf(file, tools);
     const [envFile] = programs.flatMap(({ fact }) => envFileFor(file, fact) ?? []);
     if (envFile === undefined && state === 'tracked') tracked.set(file, file);
+    if (state === 'untracked' && isEnvFile(file)) await ignoredDraft(file, drafts, tools);
     if (envFile === undefined || state === 'ignored') continue;
     const env = await ignoredDraft(envFile, drafts, tools);
     if (env === null) {
@@ -60,10 +62,11 @@ function envFileFor(file: string, service: ProgramFact): string | null {
 /** Why a file can't get the password, and the way on. `then`: what to do once that is out of the way. */
 export const trackedObstacle = (file: string, then = 'run this again'): { why: string; instead: string } => ({
   why: `git tracks ${file}, which would get the password`,
-  instead: /(^|[/.])env(\.|$)/.test(file)
-    ? `Keep it on this machine only, and ${then}:\n` +
-      `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
-    : `Let it read the address from REDIS_URL, set that in a .env that git ignores, and ${then}.`,
+  instead:
+    isEnvFile(file) || /\.(conf|acl)$/.test(file)
+      ? `Keep it on this machine only, and ${then}:\n` +
+        `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
+      : `Let it read the address from REDIS_URL, set that in a .env that git ignores, and ${then}.`,
 });
 
 export function refuseTracked(files: readonly { tracked?: string | undefined }[]): void {

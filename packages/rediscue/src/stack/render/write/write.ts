@@ -1,6 +1,7 @@
 import { chmod, copyFile, mkdir, realpath } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { isSystemError, reason } from '../../../common/errors/system-error.ts';
+import { hideFromBuilds } from '../../../common/files/keep-private.ts';
 import { writeWhole } from '../../../common/files/whole-file.ts';
 import { giveBack } from '../../../common/os/file-owner.ts';
 import { jsonText } from '../../../common/values/json.ts';
@@ -14,6 +15,9 @@ export const copyOf = (path: string): string => `${path}.before-render`;
 export async function writeFiles(folder: string, planned: readonly PlannedFile[]): Promise<void> {
   const record = await readRecord(folder);
   let written = 0;
+  // Secrets have a folder of their own.
+  const secrets = planned.flatMap(({ path, secret }) => (secret ? path.replace(/\/[^/]*$/, '') : []));
+  for (const path of new Set(secrets)) hideFromBuilds(join(folder, path));
   for (const each of planned) {
     const file = join(folder, each.path);
     if (each.state !== 'same' && each.state !== 'kept') {
