@@ -46,7 +46,6 @@ export class ContainerServer implements AsyncDisposable {
   readonly #program: string;
   readonly #here: ScratchServer;
   readonly #signal: AbortSignal;
-  /** Every user of this machine can connect to a forwarded port. */
   readonly #password = randomBytes(24).toString('hex');
   #container: ContainerAt | null = null;
   #shell: Duplex | null = null;

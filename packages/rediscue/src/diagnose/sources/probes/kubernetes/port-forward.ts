@@ -1,5 +1,6 @@
-import { createServer, type Server, type Socket } from 'node:net';
+import type { Server, Socket } from 'node:net';
 import type { WebSocket } from 'ws';
+import { listenPrivately } from '../../../../common/network/private-port.ts';
 import { deadline } from '../../../../common/time/deadline.ts';
 import type { Api } from './api.ts';
 
@@ -96,7 +97,7 @@ const brief = (message: string): string =>
     .replace(/\s+/g, ' ')
     .slice(0, 200);
 
-/** A loopback port of this machine that is connected to a port of a pod, until it is closed. */
+/** A loopback port for this user that is connected to a port of a pod, until it is closed. */
 export class Forward {
   readonly #api: Api;
   readonly #server: Server;
@@ -110,15 +111,13 @@ export class Forward {
   }
 
   static async open(api: Api, namespace: string, pod: string, port: number): Promise<Forward> {
-    const server = createServer({ allowHalfOpen: false });
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', reject);
-      server.listen(0, '127.0.0.1', resolve);
-    });
+    const server = await listenPrivately((socket) => void forward.#carry(socket, namespace, pod, port));
     const address = server.address();
-    const forward = new Forward(api, server, typeof address === 'object' && address !== null ? address.port : 0);
-    server.on('connection', (socket) => void forward.#carry(socket, namespace, pod, port));
-    server.unref();
+    const forward: Forward = new Forward(
+      api,
+      server,
+      typeof address === 'object' && address !== null ? address.port : 0,
+    );
     return forward;
   }
 
@@ -129,9 +128,7 @@ export class Forward {
 
   async #carry(socket: Socket, namespace: string, pod: string, port: number): Promise<void> {
     this.#sockets.add(socket);
-    socket.setNoDelay(true);
     socket.pause();
-    socket.on('error', () => undefined);
     let stream: WebSocket | null = null;
     socket.on('close', () => {
       this.#sockets.delete(socket);

@@ -1,6 +1,6 @@
-import { once } from 'node:events';
-import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { type AddressInfo, connect, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { listenPrivately } from '../../../../common/network/private-port.ts';
 import { outputIn, startIn } from './container-exec.ts';
 import type { ContainerAt } from './engine.ts';
 import { EngineUnavailable } from './engine-api.ts';
@@ -26,7 +26,7 @@ const startMs = 10_000;
 const ports = new Map<string, Promise<number>>();
 
 /**
- * A loopback port of this machine that leads through the engine to an address as a container sees it. Null: nothing
+ * A loopback port for this user that leads through the engine to an address as a container sees it. Null: nothing
  * listens there, or the image has no program that can connect.
  */
 export async function forwardTo(
@@ -65,12 +65,8 @@ export async function forwardFrom(container: ContainerAt, port: number, signal: 
 }
 
 async function listen(serve: (socket: Socket) => Promise<void>): Promise<number> {
-  const server = createServer({ noDelay: true }, (socket) => {
-    socket.on('error', () => undefined);
-    serve(socket).catch(() => socket.destroy());
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  return (server.unref().address() as AddressInfo).port;
+  const server = await listenPrivately((socket) => void serve(socket).catch(() => socket.destroy()));
+  return (server.address() as AddressInfo).port;
 }
 
 async function carry(socket: Socket, container: ContainerAt, command: readonly string[]): Promise<void> {
