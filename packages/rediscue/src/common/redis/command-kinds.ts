@@ -6,6 +6,7 @@ const questions = new Set([
     'acl|log',
     'acl|users',
     'acl|whoami',
+    'client|info',
     'client|list',
     'config|get',
     'eval_ro',

@@ -5,8 +5,9 @@ import { dataServersOf } from '../../diagnose/checks/traffic/servers.ts';
 import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
 import { whyFarAddress } from '../../diagnose/sources/probes/identity/announced.ts';
 import { forwardersAt } from '../../diagnose/sources/probes/identity/listening-program.ts';
+import { isHeldByServer } from '../../diagnose/sources/probes/identity/local.ts';
 import { endpointsOf, openAny, openServer, reachable } from '../../diagnose/sources/probes/open-server.ts';
-import { withheldBecause } from '../../diagnose/sources/probes/wire/entitled.ts';
+import { hasPassword, withheldBecause } from '../../diagnose/sources/probes/wire/entitled.ts';
 import { askerFor } from '../../diagnose/sources/probes/wire/probe-wire.ts';
 import { type Credentials, type Endpoint, reachedPort, type Target } from '../../redis/target/index.ts';
 import { tlsOptions } from '../../redis/target/tls-options.ts';
@@ -50,13 +51,16 @@ const whyFar = (endpoint: Endpoint, target: Target, signal: AbortSignal): Promis
 
 /** redis-cli would follow a redirect to a server of this machine, and give it the password. */
 async function hasFarNodes(endpoint: Endpoint, target: Target, signal: AbortSignal): Promise<boolean> {
-  if (!isOwnMachine(endpoint.host) || (await forwardersAt(endpoint)).length === 0) return false;
+  const isForwarded = isOwnMachine(endpoint.host) && (await forwardersAt(endpoint)).length > 0;
+  if (!isForwarded && (!hasPassword(target) || (await isHeldByServer(endpoint)))) return false;
+  // Only behind a loopback address are the unknown nodes likely to have one, too.
+  const mayBeFar = isOwnMachine(endpoint.host);
   try {
     const { endpoints, unlisted } = await dataServersOf(target, signal);
-    if (unlisted?.mayHaveSlots) return true;
+    if (unlisted?.mayHaveSlots && mayBeFar) return true;
     return (await Promise.all(endpoints.map((each) => whyFar(each, target, signal)))).some((why) => why !== null);
   } catch (error) {
-    if (isRediscueError(error)) return true;
+    if (isRediscueError(error)) return mayBeFar;
     throw error;
   }
 }

@@ -1,13 +1,13 @@
 import { isForwarder } from '../../../../common/names/forwarders.ts';
 import { parseAddress } from '../../../../common/network/address.ts';
 import { isOwnMachine } from '../../../../common/network/own-machine.ts';
-import { namedFields, parseInfo, type Reply, text } from '../../../../redis/index.ts';
+import { namedFields, parseInfo, text } from '../../../../redis/index.ts';
 import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../../../redis/target/index.ts';
+import { hasPassword } from '../wire/entitled.ts';
+import type { Ask } from './ask.ts';
 import { programsAt } from './listening-program.ts';
+import { isForwardedAlike, locateServer, type Whereabouts } from './local.ts';
 import { farTunnel, isRemembered, rememberTunnel, tunnelAt } from './tunnels.ts';
-
-/** Sends commands over a new connection. No replies if that fails. */
-export type Ask = (endpoint: Endpoint, ...commands: string[][]) => Promise<Reply[]>;
 
 const isAnnouncedLoopback = ({ announcedBy, via, host, port }: Endpoint, { fact }: Target): boolean =>
   announcedBy !== undefined &&
@@ -16,8 +16,8 @@ const isAnnouncedLoopback = ({ announcedBy, via, host, port }: Endpoint, { fact 
   !fact.addresses.some((named) => named.host === host && named.port === port);
 
 /**
- * A loopback address that a forwarded target announces is one of the far machine. Says so, as a clause, unless that
- * address is forwarded to the same machine. Null for all other addresses.
+ * A loopback address means the machine of the server that announces it. Says why that isn't ours, as a clause, or why
+ * it may not be and so gets no password. Null if the address is forwarded to that machine, and for all other addresses.
  */
 export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask): Promise<string | null> {
   if (!isAnnouncedLoopback(endpoint, target)) return null;
@@ -31,7 +31,7 @@ export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask
     if (seen !== null && isRemembered(entry, seen) && (await ownTunnel())?.destination === seen.destination)
       return null;
     const tunnel = await farTunnel(entry, seen, async () => {
-      const [reply] = await ask(entry, ['INFO']);
+      const [reply] = (await ask(entry, ['INFO'])).replies;
       return reply === undefined ? null : Object.fromEntries(parseInfo(reply) ?? []);
     });
     if (tunnel === null) continue;
@@ -41,7 +41,39 @@ export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask
     const where = `it is on the machine that ${tunnel.program} forwards ${entry.subject} to`;
     why ??= `${where}. Forward port ${endpoint.port} too${other}`;
   }
-  return why;
+  return why ?? whyUnproven(endpoint, entries, target, ask);
+}
+
+/** Any program can be a tunnel, so a password needs evidence that the announcing server is on this machine. */
+async function whyUnproven(endpoint: Endpoint, entries: Endpoint[], target: Target, ask: Ask): Promise<string | null> {
+  if (!hasPassword(target)) return null;
+  const servers = announcersOf(endpoint, entries);
+  for (const server of servers) if (await isLocal(server, ask)) return null;
+  for (const server of servers) if (await isForwardedAlike(server, endpoint)) return null;
+  return (
+    `nothing shows that ${endpoint.announcedBy}, which announces it, runs on this machine, so it got no password. ` +
+    `Run this on that server's machine, or forward port ${endpoint.port} in the same tunnel`
+  );
+}
+
+/** A server that was itself announced at a loopback address is where the target's own addresses lead. */
+function announcersOf({ announcedBy = '' }: Endpoint, entries: Endpoint[]): Endpoint[] {
+  const named = entries.filter(({ subject }) => subject === announcedBy);
+  const address = parseAddress(announcedBy);
+  if (named.length > 0) return named;
+  return !address || isOwnMachine(address.host)
+    ? entries
+    : [{ ...endpointAt(address.host, address.port), announcedBy }];
+}
+
+/** By subject. A server that has stopped is where it last was. */
+const lastSeen = new Map<string, Whereabouts>();
+
+async function isLocal(server: Endpoint, ask: Ask): Promise<boolean> {
+  const now = await whereaboutsOf(server, ask);
+  if (now !== 'silent') lastSeen.set(server.subject, now);
+  // The replicas of a primary that died before this command began have to stay within reach.
+  return (lastSeen.get(server.subject) ?? (isOwnMachine(server.host) ? 'here' : 'unproven')) === 'here';
 }
 
 /** For callers that keep what a server announces, and open it later. */
@@ -60,18 +92,15 @@ export async function whyNotMonitored(endpoint: Endpoint, target: Target, ask: A
   const sentinel = endpointAt(by.host, by.port);
   const isNamed = target.fact.addresses.some(({ host, port }) => host === by.host && port === by.port);
   if (!isNamed || (await programsAtEntry(sentinel)).length > 0) return null;
-  const [primary = null, replicas] = await ask(
-    sentinel,
-    ['SENTINEL', 'MASTER', primaryName],
-    ['SENTINEL', 'SLAVES', primaryName],
-  );
+  const { replies } = await ask(sentinel, ['SENTINEL', 'MASTER', primaryName], ['SENTINEL', 'SLAVES', primaryName]);
+  const [primary = null, replicas] = replies;
   const listed = [primary, ...(Array.isArray(replicas) ? replicas : [])]
     .map((reply) => namedFields(reply))
     .find((each) => text(each?.get('ip')) === endpoint.host && Number(text(each?.get('port'))) === endpoint.port);
   const expected = text(listed?.get('runid'));
   if (!expected || /down|disconnected/.test(text(listed?.get('flags')) ?? '')) return null;
   const unannounced = endpointAt(endpoint.host, endpoint.port);
-  const [info = null, hello] = await ask(unannounced, ['INFO'], ['PUBSUB', 'NUMSUB', '__sentinel__:hello']);
+  const [info = null, hello] = (await ask(unannounced, ['INFO'], ['PUBSUB', 'NUMSUB', '__sentinel__:hello'])).replies;
   // After a restart, Sentinel has the old ID for some seconds, but it subscribes as soon as it is connected.
   const isUnwatched = Array.isArray(hello) && Number(hello[1]) === 0;
   return isUnwatched && (parseInfo(info)?.get('run_id') ?? expected) !== expected
@@ -83,13 +112,16 @@ export async function whyNotMonitored(endpoint: Endpoint, target: Target, ask: A
 const keptMs = 2000;
 const tunnelAtEntry = keptForAWhile(tunnelAt);
 const programsAtEntry = keptForAWhile(programsAt);
+const whereaboutsOf = keptForAWhile(locateServer);
 
-function keptForAWhile<Found>(find: (entry: Endpoint) => Promise<Found>): (entry: Endpoint) => Promise<Found> {
+function keptForAWhile<Found, More extends unknown[]>(
+  find: (entry: Endpoint, ...more: More) => Promise<Found>,
+): (entry: Endpoint, ...more: More) => Promise<Found> {
   const recent = new Map<string, { at: number; found: Promise<Found> }>();
-  return (entry) => {
+  return (entry, ...more) => {
     const known = recent.get(entry.subject);
     if (known !== undefined && performance.now() - known.at < keptMs) return known.found;
-    const found = find(entry);
+    const found = find(entry, ...more);
     recent.set(entry.subject, { at: performance.now(), found });
     return found;
   };

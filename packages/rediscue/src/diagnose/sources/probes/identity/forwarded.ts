@@ -4,7 +4,7 @@ import { hasProc } from '../../../../common/os/proc.ts';
 import { byInfo } from '../host/find-server.ts';
 import { listenersByLsof } from '../host/lsof-listeners.ts';
 import { containerOf } from '../host/process-fact.ts';
-import { readMachine } from '../host/processes.ts';
+import { readMachine, type ServerProcess } from '../host/processes.ts';
 import { isServerProgram } from './listening-program.ts';
 
 type Info = Readonly<Record<string, string>>;
@@ -34,13 +34,15 @@ async function listensHere(info: Info): Promise<boolean> {
   return listeners.some(({ pid, name }) => pid === Number(info.process_id) && isServerProgram(name));
 }
 
-function runsHere(info: Info): boolean {
+const runsHere = (info: Info): boolean =>
+  processesNamedBy(info).some(({ isElsewhere, pid }) => !isElsewhere || containerOf(pid) !== null);
+
+/** The visible servers that have the process ID and the start time of this one. */
+export function processesNamedBy(info: Info): ServerProcess[] {
   // The reply may be seconds old.
   const now = Number(info.server_time_usec) / 1000 || Date.now();
   // One by one: containers that started together look the same, and any of them will do.
-  return readMachine(0).servers.some(
-    (server) => byInfo([server], info, now) !== null && (!server.isElsewhere || containerOf(server.pid) !== null),
-  );
+  return readMachine(0).servers.filter((server) => byInfo([server], info, now) !== null);
 }
 
 /** INFO counts whole seconds, and an entry point may work for a while before it starts the server. */

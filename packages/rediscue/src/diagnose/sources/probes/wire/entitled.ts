@@ -2,6 +2,9 @@ import { type Endpoint, reachedPort, type Target } from '../../../../redis/targe
 
 const none = { credentials: { username: null, password: null }, sentinelCredentials: null, admin: null };
 
+export const hasPassword = ({ credentials, sentinelCredentials, admin }: Target): boolean =>
+  [credentials, sentinelCredentials, admin].some((login) => login?.password != null);
+
 /**
  * Decides which servers get credentials: those that a target names, and those that one of these announces as its own
  * group. For every other server the target has none, so no later stage can send any.
@@ -20,8 +23,7 @@ export function entitled(endpoint: Endpoint, target: Target): Target {
  * Why a server that the target names gets none of its credentials. Null when it may have them, or when there are none.
  */
 export function withheldBecause(endpoint: Endpoint, target: Target): string | null {
-  const logins = [target.credentials, target.sentinelCredentials, target.admin];
-  if (logins.every((login) => login?.password == null)) return null;
+  if (!hasPassword(target)) return null;
   const port = reachedPort(endpoint);
   if (target.isOfStoppedStack)
     return `your stack is stopped, and another server uses its port ${port}, so that one got no password`;

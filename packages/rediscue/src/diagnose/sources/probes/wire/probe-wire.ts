@@ -4,7 +4,8 @@ import { ConnectionLost } from '../../../../redis/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../../redis/target/index.ts';
 import { withFreshToken } from '../../tokens/renew.ts';
 import { ProbeContext } from '../context.ts';
-import { type Ask, whyFarAddress, whyNotMonitored } from '../identity/announced.ts';
+import { whyFarAddress, whyNotMonitored } from '../identity/announced.ts';
+import type { Ask } from '../identity/ask.ts';
 import type { ReachedServer, WireProbe } from '../interface.ts';
 import { withheldLogin } from './auth.ts';
 import { connect, localAddressTowards } from './connect.ts';
@@ -87,12 +88,17 @@ const askMs = 5000;
 export function askerFor(target: Target, signal: AbortSignal): Ask {
   return async (endpoint, ...commands) => {
     const options = { budgetMs: askMs, windowMs: 0, write: false, onlyConnects: true, project: '.', environment: {} };
-    const { connection, adminConnection } = await probeWire(endpoint, target, new ProbeContext(options, signal));
+    const context = new ProbeContext(options, signal);
+    const { connection, adminConnection, remoteAddress } = await probeWire(endpoint, target, context);
     const usable = adminConnection ?? connection;
+    const connected = context.get('connect', endpoint.subject, target.fact.name);
+    const isRefused =
+      connected?.used === null && connected.attempts.some(({ state }) => /^(refused|no-socket)$/.test(state));
+    const about = { ownAddress: usable?.ownAddress ?? null, remoteHost: remoteAddress, isRefused };
     try {
-      return usable ? await Promise.all(commands.map((each) => usable.call(each, { timeoutMs: askMs, signal }))) : [];
+      return { ...about, replies: (await usable?.pipeline(commands, { timeoutMs: askMs, signal })) ?? [] };
     } catch (error) {
-      if (error instanceof ConnectionLost) return [];
+      if (error instanceof ConnectionLost) return { ...about, replies: [] };
       throw error;
     } finally {
       connection?.close();
