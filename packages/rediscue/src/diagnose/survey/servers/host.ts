@@ -141,9 +141,14 @@ export function ofUnit(
       : null,
     isOfProject: project.has(workingFolderOf(unit)) || project.has(conf?.file),
   };
+  const monitored = conf?.directives.find(({ name, values }) => name === 'sentinel' && values[0] === 'monitor');
+  const primaryName = process && monitored?.values[1];
+  const address = urlBySettings((name) => (name === 'port' ? String(process?.fact.port) : settings[name]?.toString()));
   return {
     fact,
     url: isSentinel ? null : url,
+    ...(primaryName &&
+      tlsPort === null && { groupUrl: `${address.replace('redis', 'sentinel')}/${encodeURIComponent(primaryName)}` }),
     isExpected: fact.state !== 'stopped' || unit.isEnabled,
     ...(conf?.unreadable === null && { conf: conf.file, password: conf.setting('requirepass') }),
     ...(conf?.unreadable === 'EACCES' && !hasPasswordOption && { isConfClosed: true }),

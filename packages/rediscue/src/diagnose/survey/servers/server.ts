@@ -9,6 +9,8 @@ export interface SurveyedServer {
   fact: RunningServer;
   /** How a command on this machine can name it, without credentials. */
   url: string | null;
+  /** For a running Sentinel whose file can be read: the URL of the first primary that it monitors. */
+  groupUrl?: string;
   /** It runs, has crashed, or should start at boot. */
   isExpected: boolean;
   /** The redis.conf that its unit starts it with. */

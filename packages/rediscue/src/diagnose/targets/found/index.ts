@@ -179,7 +179,9 @@ export async function machineServers(survey: Survey, project: string, signal: Ab
     all.some((other) => other.fact.state === 'running' && other.url === url);
   const isOfOthers = ({ container }: SurveyedServer) => survey.project.isProject && container?.inspected.origin.project;
   const servers = all.filter((each) => each.isExpected && !isReplaced(each) && !isOfOthers(each));
-  return adding(onlyTargets([]), servers, survey, project, signal);
+  // Only its Sentinel knows why a group has no primary.
+  const withGroups = servers.map((each) => (each.groupUrl ? { ...each, url: each.groupUrl } : each));
+  return adding(onlyTargets([]), withGroups, survey, project, signal);
 }
 
 async function adding(
@@ -191,7 +193,7 @@ async function adding(
 ): Promise<SurveyedTargets> {
   // A Sentinel or a cluster node that runs can only be judged with its group.
   const servers = wanted
-    .filter(({ fact }) => fact.mode === 'server' || fact.state === 'crashed')
+    .filter(({ fact, url, groupUrl }) => fact.mode === 'server' || url === groupUrl || fact.state === 'crashed')
     .toSorted((a, b) => Number(b.fact.state === 'crashed') - Number(a.fact.state === 'crashed'));
   if (servers.length === 0) return { ...chosen, found: [] };
   const [all, { serverTarget }] = await Promise.all([survey.servers(), import('./server-target.ts')]);
