@@ -4,6 +4,7 @@ import { inOrder } from './actions/order.ts';
 import { withFoundSettings } from './causes/app/settings/fixes.ts';
 import type { Cause, EndpointView } from './causes/define.ts';
 import { sparingOwnReplicas } from './causes/fixes/full-replicas.ts';
+import { guardLockouts } from './causes/fixes/lockouts.ts';
 import { newestCopyFirst } from './causes/fixes/newest-copy.ts';
 import { forMac } from './causes/fixes/on-mac.ts';
 import { forWindows } from './causes/fixes/on-windows.ts';
@@ -52,6 +53,7 @@ const passes: Readonly<Record<string, Pass>> = {
   ),
   'correct every setting with the same value': each((action, { project }) => withFoundSettings(action, project)),
   'do it as its runner does': each(runnersWay),
+  'lock no client out without a guard': (fixes, { servers }) => guardLockouts(fixes, servers),
   'name only a runbook that can run here': each((action, { servers }) => withPossibleRunbook(action, servers)),
   'restart the services whose settings change': each((action, { project }) => reloadingServices(action, project)),
   'start the apps that have given up': each((action, { endpoint, isCritical }) =>

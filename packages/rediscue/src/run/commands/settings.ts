@@ -22,7 +22,7 @@ export interface SettingsRequest extends StartRequest {
   settings: readonly string[];
   /** Also if Redis then deletes keys at once, or saves them no more. */
   acceptsDataLoss?: boolean;
-  /** Also if clients then get errors. */
+  /** Also if clients are locked out, or then get errors. */
   breaksClients?: boolean;
 }
 
@@ -121,13 +121,17 @@ function onlyInFiles({ servers, next = [] }: SettingsPlan): SettingsResult {
 }
 
 async function planned(
-  { settings, target }: SettingsRequest,
+  { settings, target, breaksClients }: SettingsRequest,
   mayDelete: boolean,
   context: RunContext,
 ): Promise<PlannedRun<SettingsPlan>> {
   const { reported } = meantBy(target);
   const surveyed = await survey(target ?? null, context);
-  const given = { settings: settings.join('\n'), ...(mayDelete && { 'accept-data-loss': 'yes' }) };
+  const given = {
+    settings: settings.join('\n'),
+    ...(mayDelete && { 'accept-data-loss': 'yes' }),
+    ...(breaksClients && { 'break-clients': 'yes' }),
+  };
   return planRun(config, surveyed, given, context, reported ?? onlyServer(surveyed));
 }
 

@@ -15,7 +15,8 @@ export const config = defineRunbook<SettingsPlan>({
       what: 'yes: also if Redis then deletes keys at once, or saves them no more.',
       example: 'yes',
     },
+    'break-clients': { what: 'yes: also if that locks clients out.', example: 'yes' },
   },
-  plan: (situation, { settings = '', 'accept-data-loss': accepted }) =>
-    planSettings(situation, settings, accepted === 'yes'),
+  plan: (situation, { settings = '', 'accept-data-loss': accepted, 'break-clients': breaks }) =>
+    planSettings(situation, settings, { mayDelete: accepted === 'yes', mayLockOut: breaks === 'yes' }),
 });

@@ -3,10 +3,12 @@ import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { endpointsOf, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { runErrors } from '../contract/errors.ts';
+import { containersOf } from '../guard/logins/containers.ts';
+import { refuseFirstPassword } from '../harms/locked-out.ts';
 import { setPasswords } from '../operations/set-passwords.ts';
 import { serverPassword } from '../passwords/files/clients.ts';
 import { dataServers, refuseOwnStack } from '../plan/data-servers.ts';
-import { defineRunbook, type Situation } from '../plan/runbook.ts';
+import { defineRunbook, type LoginApp, type Situation } from '../plan/runbook.ts';
 import type { PasswordSource } from '../servers/credentials.ts';
 import { refuseLockedOutCopies } from './set-replica-password.ts';
 import { refuseCachedSettings } from './steps/cached-settings.ts';
@@ -36,8 +38,9 @@ export const setAppPassword = defineRunbook({
       what: 'A file with the password. Default: Rediscue makes one.',
       example: 'redis-password.txt',
     },
+    'break-clients': { what: "yes: also if clients of other machines don't get the password.", example: 'yes' },
   },
-  plan: async (situation, { file }) => {
+  plan: async (situation, { file, 'break-clients': breaks }) => {
     const { target, project } = situation;
     const servers = dataServers(situation);
     refuseOwnStack(servers);
@@ -88,6 +91,10 @@ export const setAppPassword = defineRunbook({
           : "Nothing was changed. Go to your app's folder, or set REDIS_URL in a .env file here. " +
             'Then run this without --target, and without that variable in your shell.',
       });
+    if (isOpen && breaks !== 'yes') {
+      const hosts = await hostsOfApps(first, apps, situation);
+      for (const at of servers) await refuseFirstPassword(at, user, hosts, situation);
+    }
     const setting = target.fact.sources.find(({ part }) => part === 'password')?.name;
     // Only a URL shows that the client gets the password.
     const unsent = setting
@@ -112,6 +119,16 @@ export const setAppPassword = defineRunbook({
     };
   },
 });
+
+/** The addresses of the project's containers that use this server. */
+async function hostsOfApps(at: EndpointView, apps: readonly LoginApp[], { tools }: Situation): Promise<string[]> {
+  const listed = (await Promise.all(apps.map((app) => containersOf(app, tools)))).flat();
+  const consumers = at.get('containers')?.containers.filter(({ part }) => part === 'consumer') ?? [];
+  return [
+    ...listed.flatMap(({ hosts }) => hosts),
+    ...consumers.flatMap(({ networks }) => networks.flatMap(({ address }) => address ?? [])),
+  ];
+}
 
 /** The server knows this password: only the application lacks it. */
 async function accepts({ target, tools }: Situation, password: string): Promise<boolean> {

@@ -11,6 +11,7 @@ import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { kindText } from '../../facts/servers/server-kind.ts';
 import { parseConfig } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
+import { refuseProtectedMode } from '../harms/locked-out.ts';
 import { forgottenServers } from '../harms/unreached.ts';
 import { refuseWithoutConfig } from '../harms/without-config.ts';
 import { readRuns, runsOf } from '../journal/records.ts';
@@ -56,11 +57,19 @@ async function diskShortages(servers: readonly PlannedServer[], { tools }: Situa
 }
 
 /** How settings are changed on all servers of a target, and where they last. Throws `run/not-possible`. */
-export async function planSettings(situation: Situation, text: string, mayDelete: boolean): Promise<SettingsPlan> {
+export async function planSettings(
+  situation: Situation,
+  text: string,
+  { mayDelete, mayLockOut }: { mayDelete: boolean; mayLockOut: boolean },
+): Promise<SettingsPlan> {
   const asked = askedSettings(text);
   refuseUnfit(asked);
   const { servers, silent } = await plannedServers(situation, asked);
   for (const server of servers) refuseLockout(server);
+  const closing = servers.filter(({ settings }) =>
+    settings.some(({ name, from, to }) => name === 'protected-mode' && from !== to && to === 'yes'),
+  );
+  if (!mayLockOut) for (const { at } of closing) await refuseProtectedMode(at, situation);
   const effects = effectsOf(servers);
   const deletes = effects.filter(({ harm }) => harm === 'deletes');
   if (deletes.length > 0 && !mayDelete)

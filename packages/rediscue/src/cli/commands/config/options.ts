@@ -8,7 +8,7 @@ export const planOptions = { target, budget, ...contextOptions, json } as const 
 export const applyOptions = {
   target,
   'confirm-within': runOptions['confirm-within'],
-  'break-clients': { type: 'boolean', what: 'Keep the change even if clients then get errors.' },
+  'break-clients': { type: 'boolean', what: 'Make the change even if clients are locked out, or then get errors.' },
   'accept-data-loss': {
     type: 'boolean',
     what: 'Change the settings even if Redis then deletes keys, stops saving, or may fill its disk.',

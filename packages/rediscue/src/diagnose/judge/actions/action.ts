@@ -151,6 +151,10 @@ export interface Action {
   keepsData?: true;
   /** Facts show that it can lose data, although its steps look harmless. Only a person starts it. */
   losesData?: true;
+  /** It can lock clients out, so its steps are left to its runbook. */
+  locksOut?: true;
+  /** Other machines can't connect afterwards, although none of its commands shows that. */
+  closesNetwork?: true;
   /** Facts show that it needs root, although its steps don't. */
   needsRoot?: boolean;
   /** It helps only in the case that its title names, so an incident's report proposes it after the others. */

@@ -15,7 +15,8 @@ export function riskOf({
   edits = [],
   keepsData,
   losesData,
-}: Pick<Action, 'save' | 'steps' | 'edits' | 'keepsData' | 'losesData'>): Effect {
+  locksOut,
+}: Pick<Action, 'save' | 'steps' | 'edits' | 'keepsData' | 'losesData' | 'locksOut'>): Effect {
   if (losesData) return 'destructive';
   const isEdited = edits.length > 0 || steps.some((step) => step.do === 'edit');
   // Compose makes a container again when its file has changed.
@@ -25,7 +26,7 @@ export function riskOf({
   const effect = worst([
     ...[...save, ...steps].map(effectOf),
     steps.length === 0 ? 'safe' : 'none',
-    restarts ? 'disruptive' : 'none',
+    restarts || locksOut ? 'disruptive' : 'none',
   ]);
   return keepsData && effect === 'destructive' ? 'disruptive' : effect;
 }
@@ -274,6 +275,7 @@ const programs: Readonly<Record<string, readonly (readonly [RegExp, Effect])[]>>
     [/^(up|backup create|archive|drill restore)/, 'safe'],
     // Fixes only use it to start a stopped server.
     [/^run restart-redis .*--yes$/, 'safe'],
+    [/^(acl|config) apply /, 'disruptive'],
     [/^(failover|down|backup prune|drill|run (enable-redis|recreate-container|update-redis))/, 'disruptive'],
   ],
   gcloud: [

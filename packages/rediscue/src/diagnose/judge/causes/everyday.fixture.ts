@@ -5,7 +5,7 @@ import { detectAll } from '../findings.ts';
 import { projectView } from '../view.ts';
 import type { Cause } from './define.ts';
 import { type EndpointExample, type ExampleFacts, exampleFacts } from './example-facts.ts';
-import { containers, exampleContainer } from './examples/parts.ts';
+import { containers, exampleContainer, localClients } from './examples/parts.ts';
 import { event, withLog } from './examples/running-apps.ts';
 
 export const url = 'redis://redis:6379';
@@ -34,6 +34,7 @@ export const fixesOf = async (...project: Parameters<typeof findingsOf>) =>
 
 export const running = (over: Parameters<typeof exampleContainer>[0] = {}) => ({
   containers: containers(exampleContainer(over)),
+  ...localClients,
 });
 
 export const appLogs = (over: Parameters<typeof event>[0]) => ({

@@ -30,7 +30,10 @@ const unlessUnavailable = (error: unknown): null => {
 };
 
 /** The containers of a compose service, also crashed ones. Empty if no engine answers. */
-export async function containersOf({ compose }: LoginApp, { environment, signal }: Tools): Promise<AppContainer[]> {
+export async function containersOf(
+  { compose }: LoginApp,
+  { environment, signal }: Pick<Tools, 'environment' | 'signal'>,
+): Promise<AppContainer[]> {
   if (compose === undefined) return [];
   const label = [`com.docker.compose.project=${compose.project}`, `com.docker.compose.service=${compose.service}`];
   const path = `/containers/json?all=1&filters=${encodeURIComponent(JSON.stringify({ label }))}`;

@@ -374,3 +374,6 @@ export const failedShortName: EndpointExample = {
     nameServers: [{ server: '192.0.2.53', state: 'failed', code: 'ESERVFAIL' }],
   },
 };
+
+/** The usual example has clients on another machine. */
+export const localClients = { clients: { value: { byAddress: [{ address: '127.0.0.1', count: 10 }] } } };

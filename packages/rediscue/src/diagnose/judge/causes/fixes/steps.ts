@@ -158,14 +158,22 @@ export const showKeys = (at: EndpointView, ...options: string[]): Step => onTarg
 /** Shows which commands, keys and clients cost the target the most. */
 export const showTraffic = (at: EndpointView): Step => onTarget(at, 'top', ['--once']);
 
-function onTarget(at: EndpointView, command: string, options: readonly string[]): Step {
+/** `rediscue config apply` or `rediscue acl apply` with these arguments. */
+export const changeOnTarget = (at: EndpointView, what: 'config' | 'acl', values: readonly string[]) =>
+  runOnTarget(at, (name) => [what, 'apply', ...values, ...name.flatMap((each) => ['--target', each])]);
+
+const onTarget = (at: EndpointView, command: string, options: readonly string[]): Step =>
+  runOnTarget(at, (name) => [command, ...name, ...options]);
+
+/** `argumentsFor` gets the name of the target, unless the command finds it by itself. */
+function runOnTarget(at: EndpointView, argumentsFor: (name: string[]) => string[]): Extract<Step, { do: 'run' }> {
   const { declared, name, project } = at.target;
   const isDeclared = declared?.sources.some(({ kind }) => kind === 'environment' || kind === 'file') === true;
-  const all = [...options, ...clusterFlags(at.target)];
-  if (!isDeclared) return runNaming(at.target, command, all);
   // These commands take one Redis. The project knows the password of a name with `***`.
-  const isOnlyOne = project.targets.every((other) => other.endpoint(at.subject) !== undefined);
-  return run('rediscue', command, ...(isOnlyOne ? [] : [name]), ...all);
+  const isOnlyOne = isDeclared && project.targets.every((other) => other.endpoint(at.subject) !== undefined);
+  const named = isDeclared ? name : withoutPassword(name);
+  const step = run('rediscue', ...argumentsFor(isOnlyOne ? [] : [named]), ...clusterFlags(at.target));
+  return named === name ? step : { ...step, needsPassword: true };
 }
 
 /**

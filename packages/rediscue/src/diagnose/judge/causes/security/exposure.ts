@@ -12,6 +12,7 @@ import {
   hostOf,
   isOnThisMachine,
   isSocket,
+  portOf,
   runningContainer,
   servingContainers,
 } from '../live/index.ts';
@@ -40,9 +41,26 @@ export function isolatedContainer(at: EndpointView): Container | undefined {
   return container?.networks.some(({ name }) => name === 'host') ? undefined : container;
 }
 
+/** The published ports that lead to the server. Others belong to a program beside it, such as a web server. */
+function publishedForServer(at: EndpointView, { published }: Container): Container['published'] {
+  const own = [at.infoNumber('tcp_port'), at.configNumber('port'), at.configNumber('tls-port')].filter(Boolean);
+  // An app in a container names the inner port, and any other the outer one.
+  return published.filter(({ containerPort, hostPort }) =>
+    own.length > 0 ? own.includes(containerPort) : [containerPort, hostPort].includes(portOf(at) ?? 0),
+  );
+}
+
+/** It takes only the clients of its own container. Some engines hand it those of a published port that way, too. */
+function admitsOnlyItself(at: EndpointView): boolean {
+  const isProtected = at.config('protected-mode') === 'yes' && !ignoresProtectedMode(at);
+  const isAskedFromInside = at.get('resolve')?.standIn === 'port-forward';
+  return isAskedFromInside && (isProtected || bindsLoopbackOnly(at.config('bind')));
+}
+
 /** No other machine can connect, with or without a password. A tunnel's port on loopback doesn't show that. */
 export function listensOnLoopbackOnly(at: EndpointView): boolean {
-  const published = isolatedContainer(at)?.published ?? [];
+  const container = isolatedContainer(at);
+  const published = container ? publishedForServer(at, container) : [];
   if (published.length > 0) return published.every(({ hostAddress }) => isLoopback(hostAddress));
   // A proxy may pass other machines on to a server that is bound to loopback.
   return crossesHosts(at) !== true && bindsLoopbackOnly(at.config('bind'));
@@ -50,15 +68,15 @@ export function listensOnLoopbackOnly(at: EndpointView): boolean {
 
 /**
  * Whether clients beyond loopback can reach the server, and how that is known; null: they can't. For a container, only
- * published ports count. `unknown` says what would answer it.
+ * its own published port counts. `unknown` says what would answer it.
  */
 export function exposure(at: EndpointView): { how: string; unknown?: undefined } | { unknown: string } | null {
   if (isSocket(at)) return null;
   const container = isolatedContainer(at);
   const protectedMode = at.config('protected-mode');
   if (container) {
-    const open = container.published.find(({ hostAddress }) => !isLoopback(hostAddress));
-    return open
+    const open = publishedForServer(at, container).find(({ hostAddress }) => !isLoopback(hostAddress));
+    return open && !admitsOnlyItself(at)
       ? {
           how:
             `container ${container.name} publishes port ${open.hostPort} on ` +

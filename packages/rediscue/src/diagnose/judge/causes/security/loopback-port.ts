@@ -15,7 +15,12 @@ export function openPort(at: EndpointView, { published }: Container): Container[
 }
 
 /** Publishes the port of a container on this machine alone. */
-export function publishOnLoopback(at: EndpointView, container: Container): Action {
+export const publishOnLoopback = (at: EndpointView, container: Container): Action => ({
+  ...republishPort(at, container),
+  closesNetwork: true,
+});
+
+function republishPort(at: EndpointView, container: Container): Action {
   const start = declaredStart(at);
   const { hostPort = portOf(at), containerPort = hostPort } = openPort(at, container) ?? {};
   const port = start && publishedPorts(start).find(({ outside }) => outside === hostPort);

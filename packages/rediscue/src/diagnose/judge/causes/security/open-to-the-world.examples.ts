@@ -1,9 +1,10 @@
 import type { Examples } from '../example.ts';
 import type { EndpointExample } from '../example-facts.ts';
 import { compose, services } from '../examples/compose.ts';
-import { containers, exampleContainer } from '../examples/parts.ts';
+import { containers, exampleContainer, localClients } from '../examples/parts.ts';
 
 const open: EndpointExample = {
+  ...localClients,
   auth: { openWithoutLogin: true, tries: [], outcome: 'not-needed' },
   speak: { reply: 'PONG', error: null },
   target: { password: { set: false } },
@@ -123,6 +124,16 @@ export const examples: Examples = {
     },
   ],
   good: [
+    {
+      name: 'its container publishes only the port of a web server',
+      facts: {
+        ...open,
+        config: { value: { values: { 'protected-mode': 'no' }, secrets: noPassword } },
+        containers: containers(
+          exampleContainer({ published: [{ hostAddress: '0.0.0.0', hostPort: 8080, containerPort: 8080 }] }),
+        ),
+      },
+    },
     {
       name: 'a development server on loopback',
       facts: {

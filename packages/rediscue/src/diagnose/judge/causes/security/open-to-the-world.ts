@@ -85,7 +85,8 @@ function closed(at: EndpointView): Action[] {
   if (!isOwnMachine(usedAddress(at) ?? '') || ignoresProtectedMode(at)) return [];
   // The same goes for a container that can't be seen from here: protected mode would lock the app out.
   if (!at.get('process') && (at.get('listeners') || declaredStart(at)?.runs === 'container')) return [];
-  return changeSettings(at, { 'protected-mode': 'yes' }, { title: 'Allow connections from this machine only' });
+  const title = 'Allow connections from this machine only';
+  return changeSettings(at, { 'protected-mode': 'yes' }, { title }).map((each) => ({ ...each, closesNetwork: true }));
 }
 
 /**

@@ -1,9 +1,10 @@
 import type { Examples } from '../example.ts';
 import type { EndpointExample } from '../example-facts.ts';
 import { compose } from '../examples/compose.ts';
-import { exampleContainer } from '../examples/parts.ts';
+import { exampleContainer, localClients } from '../examples/parts.ts';
 
 const onLoopback: EndpointExample = {
+  ...localClients,
   connect: {
     attempts: [{ address: '127.0.0.1', port: 6379, state: 'connected', code: null, ms: 0.1 }],
     used: '127.0.0.1',
@@ -34,6 +35,18 @@ export const examples: Examples = {
     {
       name: 'published on loopback',
       facts: { endpoints: { '127.0.0.1:6379': { ...onLoopback, containers: published('127.0.0.1') } } },
+    },
+    {
+      name: 'a client that no file declares is connected from another machine',
+      facts: {
+        endpoints: {
+          '127.0.0.1:6379': {
+            ...onLoopback,
+            clients: { value: { byAddress: [{ address: '192.0.2.20', count: 1 }] } },
+            containers: published('0.0.0.0'),
+          },
+        },
+      },
     },
     { name: 'used from another machine', facts: { containers: published('0.0.0.0') } },
     {

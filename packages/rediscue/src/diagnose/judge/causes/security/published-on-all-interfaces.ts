@@ -4,6 +4,7 @@ import { inServers } from '../declared/faults.ts';
 import { isForTrial, isOwn } from '../declared/purpose.ts';
 import { passwordOf, publishedLocally, publishedPorts } from '../declared/server.ts';
 import { defineCause } from '../define.ts';
+import { networkClients } from '../live/clients.ts';
 import { hostOf, portOf, runningContainer } from '../live/index.ts';
 import { publishOnLoopback } from './loopback-port.ts';
 
@@ -13,7 +14,9 @@ export default defineCause({
   meaning:
     'Container engines let published ports through the firewall of the host. Here nobody needs that: every ' +
     'declared application connects over loopback.',
-  detection: 'The container publishes the port on every interface, but every declaration of it uses loopback.',
+  detection:
+    'The container publishes the port on every interface, but every declaration of it uses loopback, and ' +
+    'no client of another machine is connected.',
   advice: 'Publish it on 127.0.0.1.',
   source: 'docs.docker.com, "Port publishing and mapping"',
   needs: ['containers'],
@@ -22,7 +25,7 @@ export default defineCause({
     const open = container?.published.find(
       ({ hostAddress, hostPort }) => isEveryAddress(hostAddress) && hostPort === portOf(at),
     );
-    if (!at.isEntry || !container || !open) return null;
+    if (!at.isEntry || !container || !open || networkClients(at).length > 0) return null;
     const sameServer = at.target.project.targets
       .flatMap(({ entries }) => entries)
       .filter((entry) => portOf(entry) === portOf(at));

@@ -55,6 +55,7 @@ export default defineCause({
         fix(
           'When every client uses the new password, enter it again to remove the old one',
           changeUser(at, user, [], true),
+          { runbook: 'remove-old-passwords' },
         ),
       ],
     };
