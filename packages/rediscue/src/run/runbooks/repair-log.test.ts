@@ -13,7 +13,7 @@ const parts = [first, second];
 test.each([
   ['log/a.2.incr.aof', 'damaged', 4096, 'Every write in these files is kept'],
   ['log/a.2.incr.aof', 'damaged', 4100, 'are lost'],
-  ['log/a.2.incr.aof', 'damaged', 4100, 'Up to 4.0 KiB of the last writes are gone'],
+  ['log/a.2.incr.aof', 'damaged', 4096, 'Zeros may have replaced 4.0 KiB'],
   ['log/a.1.incr.aof', 'damaged', 4096, 'are lost'],
   ['log/a.3.incr.aof', 'missing', 0, 'a.3.incr.aof is missing'],
   ['log/a.1.base.rdb', 'damaged', 0, 'Only 3 keys can be read'],
@@ -23,9 +23,9 @@ test.each([
 });
 
 test.each([
-  ['zeros at the end are no loss', [first, { ...second, state: 'damaged', lossBytes: 100 }], 4196, 100],
-  ['later parts are lost too', [{ ...first, state: 'damaged', lossBytes: 100 }, second], 8292, 4196],
-  ['also behind zeros', [{ ...first, state: 'damaged', lossBytes: 0, zeroBytes: 50 }, second], 8242, 4096],
+  ['zeros at the end were writes', [first, { ...second, state: 'damaged', lossBytes: 100 }], 4196, 4196],
+  ['later parts are lost too', [{ ...first, state: 'damaged', lossBytes: 100 }, second], 8292, 8292],
+  ['also behind zeros', [{ ...first, state: 'damaged', lossBytes: 0, zeroBytes: 50 }, second], 8242, 8242],
 ])('the plan has the size of the report: %s', (_, checked, lostBytes, size) => {
   const file = checked.find(({ state }) => state === 'damaged')?.file ?? '';
   expect(lossOfLog(checked)).toBe(size);

@@ -116,10 +116,9 @@ export function lossText(
   const damaged = kind === 'manifest' ? parts.at(-1) : parts.find((part) => basename(part.file) === basename(file));
   // The report's number, unless its check didn't get as far as the damage.
   const isChecked = kind === 'damaged' && damaged?.lossBytes != null;
-  const lost = (isChecked ? lossOfLog(parts) : null) ?? lostBytes - (damaged?.zeroBytes ?? 0);
-  const zeros = parts.reduce((sum, { zeroBytes = 0 }) => sum + zeroBytes, 0);
-  const gone = zeros > 0 ? ` Up to ${bytes(zeros)} of the last writes are gone: the file has zeros instead.` : '';
-  if (lost <= 0) return `${allKept}${gone}`;
+  const zeros = damaged?.zeroBytes ?? 0;
+  const lost = (isChecked ? lossOfLog(parts) : null) ?? (lostBytes > zeros ? lostBytes : 0);
+  if (lost === 0) return zeros > 0 ? `${allKept} Zeros may have replaced ${bytes(zeros)} of later writes.` : allKept;
   const are = lost === 1 ? 'is' : 'are';
-  return `${bytes(lost)} after the damage ${are} lost: later commands assume data that is missing.${gone}`;
+  return `${bytes(lost)} after the damage ${are} lost: later commands assume data that is missing.`;
 }
