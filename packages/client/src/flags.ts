@@ -7,8 +7,6 @@ const defaults = {
   ENABLE_DISTRIBUTED_STATE: true,
   ENABLE_CIRCUIT_BREAKER: true,
   ENABLE_CACHE_LAYER: true,
-  /** Off: the blocks ignore keys that lack the `keyPrefix` of their client. */
-  ENABLE_UNPREFIXED_KEYS: true,
   ENABLE_TRACING: false,
 };
 export type Flag = keyof typeof defaults;

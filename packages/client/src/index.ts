@@ -23,6 +23,7 @@ export type { Redis } from './blocks/redis.ts';
 export { createSessions, type SessionOptions, type Sessions } from './blocks/sessions.ts';
 export { createState, type Known, type State, type StateOptions } from './blocks/state.ts';
 export { type ExportedKey, type Tenant, tenant } from './blocks/tenant.ts';
+export { type CopyOptions, type CopyResult, copyUnprefixedKeys } from './blocks/unprefixed-keys.ts';
 export { onStateChange, type RedisState, RedisUnavailable, stateOf } from './breaker/index.ts';
 export type { RedisClient } from './clients/index.ts';
 export type { Fault, Meaning, Step } from './faults/fault.ts';

@@ -125,7 +125,7 @@ export class CacheKeys {
   deletePrefix(prefix: string): Promise<void> {
     // The empty key has a name of its own, with which no other begins.
     const begin = prefix === '' ? `${this.#prefix}{` : this.#value(prefix).slice(0, -1);
-    return this.#outbox.write(`${begin}*`, null, this.#policy, () => deleteAll(this.#redis, begin, 'current'));
+    return this.#outbox.write(`${begin}*`, null, this.#policy, () => deleteAll(this.#redis, begin));
   }
 
   #delete(...keys: [string, ...string[]]): Promise<void> {

@@ -106,7 +106,7 @@ export class History<T> {
   ) {
     if (!Number.isSafeInteger(limit) || limit < 1)
       throw new RangeError(`limit must be a number above 0, not ${limit}.`);
-    this.#connection = connectionOf(redis, { endings: ['', ':cleared'] });
+    this.#connection = connectionOf(redis);
     this.#prefix = prefixOf(redis, name);
     this.#limit = limit;
     this.#ttl = milliseconds(ttl);

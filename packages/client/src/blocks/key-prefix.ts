@@ -5,51 +5,36 @@ interface WithPrefix {
   options?: { keyPrefix?: string | Buffer };
   /** The Sentinel and cluster clients of node-redis. */
   _keyPrefix?: string | Buffer;
-  call?(...words: string[]): { args?: unknown[] } | undefined;
 }
 
 /**
  * The option `keyPrefix` of a client. node-redis doesn't apply it to raw commands, and older versions of ioredis and
- * iovalkey don't to names in upper case. With these, the blocks add it themselves, and keys without it may exist: an
- * older version of this library wrote them.
+ * iovalkey don't to all. So the blocks add it themselves, for every client.
  */
 export class KeyPrefix {
   readonly text: string;
-  /** The prefix that the blocks have to add themselves. */
-  readonly missing: string;
   readonly #client: RedisClient;
 
   constructor(client: RedisClient) {
     const { options, _keyPrefix } = client as WithPrefix;
     this.#client = client;
     this.text = String(options?.keyPrefix ?? _keyPrefix ?? '');
-    this.missing = this.text === '' || addsPrefix(client as WithPrefix) ? '' : this.text;
   }
 
-  /** Sends a command whose keys already have the missing prefix. */
-  send(words: Words): Promise<unknown> {
+  /** Sends a command with its keys exactly as they are. */
+  send(words: Words, asBytes = false): Promise<unknown> {
     const adapter = adapterOf(this.#client);
     const { options } = this.#client as WithPrefix;
-    if (this.missing === '' || adapter.library !== 'ioredis' || !options) return adapter.send(words);
+    if (this.text === '' || adapter.library !== 'ioredis' || !options) return adapter.send(words, asBytes);
     // The client reads the option while it builds the command.
     const { keyPrefix = '' } = options;
     options.keyPrefix = '';
     try {
-      return adapter.send(words);
+      return adapter.send(words, asBytes);
     } finally {
       options.keyPrefix = keyPrefix;
     }
   }
-}
-
-/** Lets the client build a command that is never sent. */
-function addsPrefix(client: WithPrefix): boolean {
-  if (typeof client.call !== 'function' || 'isOpen' in client) return false;
-  const standIn = Object.create(client, {
-    options: { value: { keyPrefix: 'prefix:' } },
-    sendCommand: { value: (command: unknown) => command },
-  });
-  return standIn.call('GET', 'key')?.args?.[0] !== 'key';
 }
 
 const known = new WeakMap<RedisClient, KeyPrefix>();
@@ -73,5 +58,8 @@ export const firstKey = (words: Words): string => String(words.slice(...keyRange
 export function withPrefix(prefix: string, words: Words): Words {
   if (prefix === '') return words;
   const [from, to] = keyRange(words);
-  return words.map((word, index) => (index >= from && index < to ? prefix + word : word));
+  return words.map((word, index) => {
+    if (index < from || index >= to) return word;
+    return typeof word === 'string' ? prefix + word : Buffer.concat([Buffer.from(prefix), word]);
+  });
 }

@@ -99,8 +99,7 @@ export class Locks {
       for (;;) {
         const askedAt = performance.now();
         const words = [token, ttlMs, Date.now() * 1000, Math.max(fenceMs, ttlMs)];
-        const isTaken = this.#connection.hasOldKeys && (await this.#connection.existsWithoutPrefix([key]));
-        const fence = isTaken ? null : await this.#connection.script(acquire, [key, `${key}:fence`], words);
+        const fence = await this.#connection.script(acquire, [key, `${key}:fence`], words);
         if (fence !== null) return new Lock(claim, Number(fence), askedAt);
         if (performance.now() >= until) throw new LockTakenError(`Somebody else has the lock ${JSON.stringify(name)}.`);
         await sleep(50 + 50 * Math.random());

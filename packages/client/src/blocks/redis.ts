@@ -9,14 +9,12 @@ import { type Slot, slotOf } from '../clients/slot.ts';
 import { TimeOver, within } from '../common/within.ts';
 import { faultOf } from '../faults/of-error.ts';
 import { isReply } from '../faults/origin.ts';
-import { flag } from '../flags.ts';
 import { firstKey, type KeyPrefix, keyPrefixOf, withPrefix } from './key-prefix.ts';
 import {
   type Command,
   denialOf,
   isDenial,
   isRefusal,
-  patternOf,
   placeOfDenial,
   type Refusals,
   refusalsOf,
@@ -66,12 +64,11 @@ const evalWords = (...[source, keys, words]: Parameters<RunScript>): Words => [
 interface ConnectionOptions {
   /** It isn't a fault if the user may not run the command. */
   readonly isOptional?: boolean;
-  /** The suffixes after the braces in the keys of one value. If given, such keys also count without the `keyPrefix`. */
-  readonly endings?: readonly string[];
+  /** Keys don't get the client's `keyPrefix`. */
+  readonly isUnprefixed?: boolean;
+  /** The strings of replies are buffers. */
+  readonly asBytes?: boolean;
 }
-
-/** Clients whose user may not use keys without their `keyPrefix`. */
-const limitedToPrefix = new WeakSet<RedisClient>();
 
 /**
  * Sends the commands of the blocks. They have something better to do than to wait in the client's queue, so a command
@@ -83,6 +80,7 @@ export class Connection {
   readonly #breaker: Breaker;
   readonly #refusals: Refusals;
   readonly #keyPrefix: KeyPrefix;
+  readonly #prefix: string;
   readonly #options: ConnectionOptions;
 
   constructor(client: RedisClient, options: ConnectionOptions = {}) {
@@ -91,6 +89,7 @@ export class Connection {
     this.#breaker = breakerFor(client);
     this.#refusals = refusalsOf(client);
     this.#keyPrefix = keyPrefixOf(client);
+    this.#prefix = options.isUnprefixed ? '' : this.#keyPrefix.text;
     this.#options = options;
   }
 
@@ -104,7 +103,7 @@ export class Connection {
   }
 
   /** `prefix`: what the key still lacks of the name that Redis sees. */
-  slotOf(key: string, prefix = this.#keyPrefix.text): Slot {
+  slotOf(key: string, prefix = this.#prefix): Slot {
     return this.isCluster && key !== '' ? slotOf(prefix + key) : undefined;
   }
 
@@ -113,10 +112,9 @@ export class Connection {
     return this.#breaker.of(slot).isAway;
   }
 
-  /** For a command whose keys already have the missing prefix. */
+  /** For a command whose keys already have the prefix. */
   #breakerOf(words: Words): Breaker {
-    const { missing, text } = this.#keyPrefix;
-    return this.#breaker.of(this.slotOf(firstKey(words), missing === '' ? text : ''), words);
+    return this.#breaker.of(this.slotOf(firstKey(words), ''), words);
   }
 
   /** Ends when the client has its first connection, or can't get it soon. */
@@ -133,8 +131,7 @@ export class Connection {
 
   /** Fails with `RedisUnavailable`, or with what Redis says about a wrong command. */
   async send(words: Words): Promise<unknown> {
-    if (this.#keyPrefix.missing === '') return this.#ask(words);
-    return this.#ask(withPrefix(await this.#prefixFor(firstKey(words)), words));
+    return this.#ask(withPrefix(this.#prefix, words));
   }
 
   /** For a script that does no harm if it runs twice: clients send a command again when its answer is lost. */
@@ -149,11 +146,8 @@ export class Connection {
     const receipt = `${key}:receipt:${randomUUID()}`;
     /** Attempts that may still reach Redis: from the client's queue, or on a connection that has been given up. */
     let unanswered = 0;
-    /** All attempts must find the same receipt. */
-    let prefix = this.#keyPrefix.missing === '' ? '' : undefined;
     return async (source, keys, words) => {
-      prefix ??= await this.#prefixFor(key);
-      const sent = withPrefix(prefix, evalWords(withReceipt(source), [...keys, receipt], words));
+      const sent = withPrefix(this.#prefix, evalWords(withReceipt(source), [...keys, receipt], words));
       const result = await this.#ask(sent, async () => {
         const { resends } = this.#adapter;
         const answered = (): void => {
@@ -169,44 +163,9 @@ export class Connection {
           throw error;
         }
       });
-      if (unanswered === 0 && hasWritten(result)) this.#discard(['DEL', prefix + receipt]);
+      if (unanswered === 0 && hasWritten(result)) this.#discard(['DEL', this.#prefix + receipt]);
       return result;
     };
-  }
-
-  /** Whether the client's `keyPrefix` is missing from keys that an older version of this library may have written. */
-  get hasOldKeys(): boolean {
-    return this.#keyPrefix.missing !== '' && !limitedToPrefix.has(this.#client) && flag('ENABLE_UNPREFIXED_KEYS');
-  }
-
-  /** Whether Redis has one of these keys without the client's `keyPrefix`. */
-  async existsWithoutPrefix(keys: readonly string[]): Promise<boolean> {
-    if (!this.hasOldKeys) return false;
-    try {
-      return Number(await this.optional().#ask(['EXISTS', ...keys])) > 0;
-    } catch (error) {
-      if (!isDenial(error)) throw withoutEffect(error);
-      limitedToPrefix.add(this.#client);
-      return false;
-    }
-  }
-
-  /** The prefix for the keys of a command. Keys that exist only without the prefix stay where they are. */
-  async #prefixFor(key: string): Promise<string> {
-    const { missing } = this.#keyPrefix;
-    const base = key.slice(0, key.lastIndexOf('}') + 1);
-    const keys = base === '' ? [] : (this.#options.endings ?? []).map((ending) => base + ending);
-    if (keys.length === 0 || !(await this.existsWithoutPrefix(keys))) return missing;
-    const count = await this.#ask(withPrefix(missing, ['EXISTS', ...keys])).catch((error) => {
-      throw withoutEffect(error);
-    });
-    if (Number(count) > 0) return missing;
-    warnOnce(
-      this.#client,
-      `Redis has keys like \`${patternOf(key)}\` without the prefix \`${missing}\` of this client, ` +
-        'and they are used. If they belong to another application, turn the flag ENABLE_UNPREFIXED_KEYS off.',
-    );
-    return '';
   }
 
   #discard(words: Words): void {
@@ -243,7 +202,7 @@ export class Connection {
     const { trouble } = this.#breakerOf(words);
     tester.isSending = trouble !== null && refusesWrites(trouble.fault);
     try {
-      return this.#keyPrefix.send(words);
+      return this.#keyPrefix.send(words, this.#options.asBytes);
     } finally {
       tester.isSending = false;
     }

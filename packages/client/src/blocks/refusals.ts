@@ -50,7 +50,7 @@ export interface Command {
 }
 
 /** The keys of a block, without the part that may be a secret, such as a session ID. */
-export const patternOf = (key: string): string => `${key.replace(/\{[^{]*$/, '')}*`;
+const patternOf = (key: string): string => `${key.replace(/\{[^{]*$/, '')}*`;
 
 const namesIn = ([name, source]: Words): string[] => [
   ...new Set([String(name), ...(isScript([String(name)]) ? (String(source).match(/(?<=call\(')\w+/g) ?? []) : [])]),

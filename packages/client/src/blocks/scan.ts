@@ -12,16 +12,14 @@ local step = redis.call('SCAN', ARGV[1], 'MATCH', ARGV[2], 'COUNT', ARGV[3])
 for _, key in ipairs(step[2]) do redis.call('UNLINK', key) end
 return {step[1], #step[2]}`;
 
-/** With `old`, also the keys of blocks that lack the client's `keyPrefix`, where such keys count. */
-type Scope = 'current' | 'old';
-
 /** Deletes all keys whose names begin like this, in small steps. Returns how many there were. */
-export async function deleteAll(redis: Redis, prefix: string, scope: Scope): Promise<number> {
+export async function deleteAll(redis: Redis, prefix: string): Promise<number> {
+  const pattern = `${literally(withClientPrefix(redis, prefix))}*`;
   let deleted = 0;
-  for (const { connection, pattern } of await searchesFor(redis, prefix, scope)) {
+  for (const connection of await connectNodes(redis, prefix)) {
     let cursor = '0';
     do {
-      const [next, count] = (await connection.script(deleteStep, [], [cursor, pattern, stepSize])) as [string, number];
+      const [next, count] = (await connection.script(deleteStep, [], [cursor, pattern, stepSize])) as [Buffer, number];
       deleted += Number(count);
       cursor = String(next);
     } while (cursor !== '0');
@@ -29,18 +27,28 @@ export async function deleteAll(redis: Redis, prefix: string, scope: Scope): Pro
   return deleted;
 }
 
-/** The names of all keys that begin like this. One may come twice, as SCAN warns. */
-export async function* scan(redis: Redis, prefix: string, scope: Scope): AsyncGenerator<string> {
-  for (const { connection, pattern, hidden } of await searchesFor(redis, prefix, scope)) {
+/** The names of all keys that begin like this, without that beginning. One may come twice, as SCAN warns. */
+export async function* scan(redis: Redis, prefix: string): AsyncGenerator<Buffer> {
+  const start = withClientPrefix(redis, prefix);
+  for await (const key of scanPattern(redis, `${literally(start)}*`, prefix))
+    yield key.subarray(Buffer.byteLength(start));
+}
+
+/** Whole names, whatever the client's `keyPrefix`. `anyKey` is a name that this user probably may ask for. */
+export async function* scanPattern(redis: Redis, pattern: string, anyKey: string): AsyncGenerator<Buffer> {
+  for (const connection of await connectNodes(redis, anyKey)) {
     let cursor = '0';
     do {
       const step = await connection.send(['SCAN', cursor, 'MATCH', pattern, 'COUNT', String(stepSize)]);
-      const [next, keys] = step as [string, string[]];
-      for (const key of keys) yield String(key).slice(hidden);
+      const [next, keys] = step as [Buffer, Buffer[]];
+      yield* keys;
       cursor = String(next);
     } while (cursor !== '0');
   }
 }
+
+/** No client puts its prefix before patterns, and replies still have it. */
+const withClientPrefix = (redis: Redis, prefix: string): string => keyPrefixOf(clientOf(redis)).text + prefix;
 
 interface ClusterClient {
   /** ioredis. */
@@ -50,36 +58,21 @@ interface ClusterClient {
   nodeClient?(node: unknown): Promise<RedisClient>;
 }
 
-interface Search {
-  readonly connection: Connection;
-  readonly pattern: string;
-  /** The length of the client's prefix in the names that it finds. */
-  readonly hidden: number;
-}
-
 /** SCAN only sees the keys of one node. */
-async function searchesFor(redis: Redis, prefix: string, scope: Scope): Promise<Search[]> {
+async function connectNodes(redis: Redis, anyKey: string): Promise<Connection[]> {
   const client = clientOf(redis);
   const connection = connectionOf(client).optional();
   // A cluster client knows its nodes once it is connected.
-  await connection.send(['EXISTS', prefix]).catch((error) => {
+  await connection.send(['EXISTS', anyKey]).catch((error) => {
     if (!isDenial(error)) throw error;
   });
   const cluster = client as ClusterClient;
   const nodes =
     cluster.nodes?.('master') ??
     (await Promise.all(cluster.masters?.map((node) => cluster.nodeClient?.(node) as Promise<RedisClient>) ?? [client]));
-  // No client puts its prefix before patterns, and replies still have it.
-  const { text } = keyPrefixOf(client);
-  const patterns = [{ pattern: `${literally(text + prefix)}*`, hidden: text.length }];
-  if (scope === 'old') {
-    // This finds out whether the user may use such keys.
-    await connection.existsWithoutPrefix([prefix]);
-    if (connection.hasOldKeys) patterns.push({ pattern: `${literally(prefix)}*{*}*`, hidden: 0 });
-  }
-  return nodes.flatMap((node) => {
+  return nodes.map((node) => {
     // A cluster client connects to a node when it is needed.
     if (node !== client) adapterOf(node).connect();
-    return patterns.map((pattern) => ({ connection: connectionOf(node), ...pattern }));
+    return connectionOf(node, { asBytes: true });
   });
 }

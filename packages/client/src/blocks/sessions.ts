@@ -63,7 +63,7 @@ export class Sessions<T> {
       trustMemory,
     }: SessionOptions,
   ) {
-    const connection = connectionOf(redis, { endings: ['', ':ended'] });
+    const connection = connectionOf(redis);
     this.#connection = connection;
     this.#trustMs = trustMemory === undefined ? Number.POSITIVE_INFINITY : milliseconds(trustMemory, 0);
     this.#prefix = prefixOf(redis, name);

@@ -51,7 +51,7 @@ export class State<T> {
   #timer: NodeJS.Timeout | undefined;
 
   constructor(redis: Redis, name: string, { every = '500ms', codec = json }: StateOptions) {
-    this.#connection = connectionOf(redis, { endings: [''] });
+    this.#connection = connectionOf(redis);
     this.#key = prefixOf(redis, 'state') + tagged(name);
     this.#queue = queues.get(clientOf(redis)) ?? new Map();
     queues.set(clientOf(redis), this.#queue);

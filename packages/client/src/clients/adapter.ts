@@ -75,7 +75,8 @@ export interface ClientAdapter {
   connect(): void;
   /** Closes the connection and opens a new one: the address may lead to another server now. */
   reconnect(): void;
-  send(words: Words): Promise<unknown>;
+  /** With `asBytes`, the strings of the reply are buffers. */
+  send(words: Words, asBytes?: boolean): Promise<unknown>;
   around(run: AroundCommand): void;
   /** Without a listener, an error of the connection ends the process. */
   onError(listener: (error: Error) => void): void;

@@ -12,6 +12,7 @@ export interface IoredisClient {
   // biome-ignore lint/suspicious/noExplicitAny: `Redis` of every version of ioredis fits.
   sendCommand(command: any, stream?: any): any;
   call(name: string, ...words: (string | Buffer)[]): Promise<unknown>;
+  callBuffer(name: string, ...words: (string | Buffer)[]): Promise<unknown>;
   connect(): Promise<unknown>;
   disconnect(reconnect?: boolean): void;
   // biome-ignore lint/suspicious/noExplicitAny: the same.

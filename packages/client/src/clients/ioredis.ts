@@ -54,13 +54,14 @@ export class IoredisAdapter implements ClientAdapter {
     this.#client.disconnect(true);
   }
 
-  send([name, ...words]: Words): Promise<unknown> {
+  send([name, ...words]: Words, asBytes = false): Promise<unknown> {
     // Older versions find a key, and so its node in a cluster, only if the name is in lower case. That would also make
     // them add their `keyPrefix`, which the blocks see to.
     const { options } = this.#client as { options?: { keyPrefix?: string } };
     const command = options?.keyPrefix ? String(name) : String(name).toLowerCase();
     // In an automatic pipeline, older versions lose the name of the command, or take a script for its key.
-    return withAutoPipelining(this.#client, false, () => this.#client.call(command, ...words));
+    const method = asBytes ? 'callBuffer' : 'call';
+    return withAutoPipelining(this.#client, false, () => this.#client[method](command, ...words));
   }
 
   around(run: AroundCommand): void {

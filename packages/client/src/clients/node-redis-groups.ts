@@ -8,7 +8,7 @@ import {
   type Words,
 } from './adapter.ts';
 import { wrapMulti } from './batches.ts';
-import { NodeRedisAdapter, type NodeRedisClient } from './node-redis.ts';
+import { NodeRedisAdapter, type NodeRedisClient, replyOptions } from './node-redis.ts';
 import { accessFrom, addressFrom, type NodeRedisOptions } from './node-redis-options.ts';
 import { runAroundSentinel, wordsOf } from './node-redis-sentinel.ts';
 import { slotOf } from './slot.ts';
@@ -89,8 +89,8 @@ export class NodeRedisSentinelAdapter extends GroupAdapter {
     // It does so by itself after each READONLY.
   }
 
-  override send(words: Words): Promise<unknown> {
-    return this.client.sendCommand(false, words);
+  override send(words: Words, asBytes = false): Promise<unknown> {
+    return this.client.sendCommand(false, words, replyOptions(asBytes));
   }
 
   protected override install(run: AroundCommand): void {
@@ -142,10 +142,10 @@ export class NodeRedisClusterAdapter extends GroupAdapter {
     // The breaker of each shard replaces the connection to its node.
   }
 
-  override send(words: Words): Promise<unknown> {
+  override send(words: Words, asBytes = false): Promise<unknown> {
     // Scripts and functions have their keys after their number.
     const key = words[isScript(words) ? 3 : 1];
-    return this.client.sendCommand(key, false, words);
+    return this.client.sendCommand(key, false, words, replyOptions(asBytes));
   }
 
   protected override install(run: AroundCommand): void {

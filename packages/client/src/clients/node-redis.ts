@@ -22,6 +22,11 @@ export interface NodeRedisClient {
   on(event: 'error', listener: (error: Error) => void): unknown;
 }
 
+/** node-redis names a type of reply by its first byte. */
+const bytesOptions = { typeMapping: { ['$'.charCodeAt(0)]: Buffer } };
+
+export const replyOptions = (asBytes: boolean): object | undefined => (asBytes ? bytesOptions : undefined);
+
 export class NodeRedisAdapter implements ClientAdapter {
   readonly library = 'node-redis';
   readonly resends = 0;
@@ -76,8 +81,8 @@ export class NodeRedisAdapter implements ClientAdapter {
     return false;
   }
 
-  send(words: Words): Promise<unknown> {
-    return this.client.sendCommand(words);
+  send(words: Words, asBytes = false): Promise<unknown> {
+    return this.client.sendCommand(words, replyOptions(asBytes));
   }
 
   around(run: AroundCommand): void {

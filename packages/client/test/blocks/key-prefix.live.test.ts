@@ -1,9 +1,12 @@
 import { createRequire } from 'node:module';
 import { createClient, createCluster } from '@redis/client';
 import { Cluster, Redis } from 'ioredis';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import { eventually, npmPackage, startCluster, startServer, World } from '../../../../testbed/index.ts';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { npmPackage, startCluster, startServer, World } from '../../../../testbed/index.ts';
+import { tagged } from '../../src/blocks/names.ts';
+import { connectionOf } from '../../src/blocks/redis.ts';
 import {
+  copyUnprefixedKeys,
   createCache,
   createHistory,
   createLocks,
@@ -36,13 +39,9 @@ const nodeRedis = <Client extends { connect(): Promise<unknown>; destroy(): unkn
   return client.connect().then(() => client as unknown as Awaited<ReturnType<Open>>);
 };
 
-/** These don't add the prefix to the commands of the blocks by themselves. */
-const withoutOwnPrefix: Record<string, Open> = {
+const single: Record<string, Open> = {
   'node-redis': (port, keyPrefix) => nodeRedis(createClient({ socket: { host, port }, keyPrefix })),
   'ioredis 5.0': (port, keyPrefix) => ioredis(new OldRedis({ host, port, keyPrefix })),
-};
-const single: Record<string, Open> = {
-  ...withoutOwnPrefix,
   ioredis: (port, keyPrefix) => ioredis(new Redis({ host, port, keyPrefix })),
 };
 const clustered: Record<string, Open> = {
@@ -78,7 +77,7 @@ async function expectApart(open: Open, port: number, keys: () => Promise<unknown
     await expect(createLocks(acme).acquire('a')).rejects.toThrow(LockTakenError);
     await cache.deletePrefix('a');
     const exported: Record<string, unknown> = {};
-    for await (const { key, value } of acme.exportAll()) exported[key] = value;
+    for await (const { key, value } of acme.exportAll()) exported[String(key)] = value;
     expect(exported).toMatchObject({ plan: prefix, 'session:{a}': JSON.stringify(prefix) });
     expect(exported).not.toHaveProperty(['cache:{a}']);
     expect(await acme.deleteAll()).toBe(Object.keys(exported).length);
@@ -97,40 +96,69 @@ test('in a cluster, too', async () => {
   for (const open of Object.values(clustered)) await expectApart(open, nodes[0]?.port as number, keys);
 });
 
-test.each(Object.entries(withoutOwnPrefix))('%s: keys without the prefix stay in use', async (_, open) => {
-  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined);
-  onTestFinished(() => {
-    warn.mockRestore();
-    vi.unstubAllEnvs();
-  });
-  const server = await startServer(world);
-  // It writes the keys that an older version of the library has written with such a client.
-  const old = tenant(openClient(world, server.port), 'acme');
-  await createState(old, 'a').set(1);
-  await createSessions(old).set('a', 1);
-  await createHistory(old).append('a', 1);
+/** `old` has no prefix, so it writes what older versions of the library wrote. */
+async function expectCopied(old: RedisClient, client: RedisClient): Promise<void> {
+  const ids = Array.from({ length: 120 }, (_, index) => `é\n{${index}}`);
+  for (const id of ids) await createSessions(old, { ttl: '1h' }).set(id, id);
+  await createSessions(old, { name: 'admin' }).set('a', 'admin');
+  for (const name of ['old', 'both']) await createState(old, name).set('old');
+  const chats = createHistory(tenant(old, 'acme'));
+  await chats.append('a', 'cleared');
+  await chats.clear('a');
+  for (const text of ['one', 'two']) await chats.append('a', text);
   const lock = await createLocks(old).acquire('a');
-  const acme = tenant(await open(server.port, 'shop:'), 'acme');
-  await createState<number>(acme, 'a').update((count = 0) => count + 1);
-  await createHistory(acme).append('a', 2);
-  expect(await createSessions(acme).get('a')).toBe(1);
-  await createSessions(acme).destroy('a');
-  for (const each of [old, acme])
-    expect([
-      (await createState(each, 'a').get()).value,
-      (await createHistory(each).read('a')).messages,
-      await createSessions(each).get('a'),
-    ]).toEqual([2, [1, 2], null]);
-  await expect(createLocks(acme).acquire('a')).rejects.toThrow(LockTakenError);
-  await lock.release();
-  expect(await createLocks(acme).run('a', ({ fence }) => fence)).toBeGreaterThan(Number(lock.fence));
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('ENABLE_UNPREFIXED_KEYS'), 'RediscueWarning');
 
-  vi.stubEnv('ENABLE_UNPREFIXED_KEYS', 'off');
-  expect((await createState(acme, 'a').get()).value).toBeUndefined();
-  vi.unstubAllEnvs();
+  const [first, second, third] = ids as [string, string, string];
+  const acme = tenant(client, 'acme');
+  const readAll = async () => [
+    ...(await Promise.all([first, second, third].map((id) => createSessions(client).get(id)))),
+    await createSessions(client, { name: 'admin' }).get('a'),
+    ...(await Promise.all(['old', 'both'].map(async (name) => (await createState(client, name).get()).value))),
+    (await createHistory(acme).read('a')).messages,
+  ];
+  expect(await readAll()).toEqual([null, null, null, null, undefined, undefined, []]);
+  expect([(await acme.exportAll().next()).done, await acme.deleteAll()]).toEqual([true, 0]);
+  expect(await createLocks(client).run('a', () => 'ran')).toBe('ran');
+  await lock.release();
+
+  await createState(client, 'both').set('new');
+  await createSessions(client).destroy(first);
+  expect(await copyUnprefixedKeys(client)).toEqual({ copied: 121, skipped: 2 });
+  expect(await readAll()).toEqual([null, second, third, null, 'old', 'new', ['one', 'two']]);
+  const ttlOf = async (key: string) => Number(await connectionOf(client).send(['PTTL', key]));
+  expect(await ttlOf('state:{old}')).toBe(-1);
+  expect(await ttlOf(`session:${tagged(third)}`)).toSatisfy((ms: number) => ms > 3_000_000 && ms < 3_600_000);
+  expect(await ttlOf('tenant:acme:history:{a}:cleared')).toBeGreaterThan(0);
+
+  // What has ended since stays so, also when Redis no longer remembers the logout.
+  await createSessions(client).destroy(second);
+  for (const id of [first, second]) await connectionOf(client).send(['DEL', `session:${tagged(id)}:ended`]);
   await acme.deleteAll();
-  await eventually('all keys are gone', async () => (await server.call('DBSIZE')) === 0);
+  expect(await copyUnprefixedKeys(client)).toEqual({ copied: 0, skipped: 123 });
+  expect(await copyUnprefixedKeys(client, { names: ['admin'] })).toEqual({ copied: 1, skipped: 0 });
+  expect(await readAll()).toEqual([null, null, third, 'admin', 'old', 'new', []]);
+  expect([await createSessions(old).get(second), (await createState(old, 'both').get()).value]).toEqual([
+    second,
+    'old',
+  ]);
+  expect(await copyUnprefixedKeys(old)).toEqual({ copied: 0, skipped: 0 });
+}
+
+test.each(Object.entries(single))('%s: keys without the prefix count only after they are copied', async (_, open) => {
+  for (const prefix of ['shop:', 'tenant:shop:']) {
+    const { port } = await startServer(world);
+    await expectCopied(openClient(world, port), protect(await open(port, prefix)));
+  }
+});
+
+test('keys are copied in a cluster, also if the prefix moves them to another node', async () => {
+  const { nodes } = await startCluster(world);
+  const port = nodes[0]?.port as number;
+  for (const open of Object.values(clustered))
+    for (const prefix of ['shop:', '{shop}:']) {
+      await expectCopied(await open(port, ''), await open(port, prefix));
+      await Promise.all(nodes.map((node) => node.call('FLUSHALL')));
+    }
 });
 
 test('a user who is limited to the prefix can use the blocks', async () => {
@@ -140,5 +168,6 @@ test('a user who is limited to the prefix can use the blocks', async () => {
   const acme = tenant(await nodeRedis(createClient({ socket, username: 'app', password, keyPrefix: 'shop:' })), 'acme');
   await server.call('SET', 'tenant:acme:state:{a}', 'of another application');
   expect((await createState<number>(acme, 'a').update((count = 0) => count + 1)).value).toBe(1);
+  await expect(copyUnprefixedKeys(acme.client)).rejects.toMatchObject({ code: 'auth/command-denied' });
   expect([await acme.deleteAll(), await server.call('DBSIZE')]).toEqual([1, 1]);
 });

@@ -1,11 +1,12 @@
 import { createCluster } from '@redis/client';
 import * as fc from 'fast-check';
 import { Redis as Ioredis } from 'ioredis';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
 import { startCluster, startServer, World } from '../../../../testbed/index.ts';
 import { anyCharacter } from '../../../rediscue/src/common/text/any-character.fixture.ts';
 import { createCache } from '../../src/blocks/cache.ts';
 import { beforeColon, literally, tagged } from '../../src/blocks/names.ts';
+import { Connection } from '../../src/blocks/redis.ts';
 import { tenant } from '../../src/blocks/tenant.ts';
 import type { RedisClient } from '../../src/clients/index.ts';
 import { ask, openClient, openers } from './clients.ts';
@@ -68,6 +69,59 @@ test.each(openers)('%s: a tenant is exported and deleted, and no other one', asy
   expect(exported.find((each) => each.key === 'set')?.expiresIn).toBeNull();
   expect(await one.deleteAll()).toBe(7);
   expect(await ask(redis, 'KEYS', '*')).toEqual(['tenant:ab:cache:{x}']);
+});
+
+test.each(openers)('%s: an export keeps every byte of names and values', async (_, open) => {
+  const server = await startServer(world);
+  const one = tenant(open(world, server.port), 'a');
+  // As text, both would be the same two replacement characters.
+  const [first, second] = [Buffer.from([0xff, 0xfe]), Buffer.from([0xfe, 0xff])];
+  for (const name of [first, second]) await server.call('SET', Buffer.concat([Buffer.from(one.key('')), name]), name);
+  await server.call('SET', one.key('text'), '\ufeffé\0');
+  await server.call('HSET', one.key('hash'), first, second, second, 'text');
+  await server.call('RPUSH', one.key('list'), first, 'text');
+  await server.call('SADD', one.key('set'), first, second);
+  await server.call('ZADD', one.key('scores'), '1', first, '2', second);
+  await server.call('XADD', one.key('stream'), '1-1', first, second);
+  const exported = (await all(one.exportAll())).map(({ key, value }) => [key, value]);
+  const expected = [
+    [first, first],
+    [second, second],
+    ['text', '\ufeffé\0'],
+    [
+      'hash',
+      [
+        [first, second],
+        [second, 'text'],
+      ],
+    ],
+    ['list', [first, 'text']],
+    ['set', expect.arrayContaining([first, second])],
+    [
+      'scores',
+      [
+        [first, '1'],
+        [second, '2'],
+      ],
+    ],
+    ['stream', [['1-1', [first, second]]]],
+  ];
+  expect(exported).toEqual(expect.arrayContaining(expected));
+  expect(exported).toHaveLength(expected.length);
+});
+
+test('a value of a module is exported as RESTORE takes it', async () => {
+  const server = await startServer(world);
+  const one = tenant(openClient(world, server.port), 'a');
+  await server.call('SET', one.key('document'), 'content');
+  // This server has no modules.
+  const { send } = Connection.prototype;
+  using _ = vi.spyOn(Connection.prototype, 'send').mockImplementation(async function (this: Connection, words) {
+    return words[0] === 'TYPE' ? 'ReJSON-RL' : send.call(this, words);
+  });
+  const [exported] = await all(one.exportAll());
+  await server.call('RESTORE', 'restored', '0', exported?.value as Buffer);
+  expect(String(await server.call('GET', 'restored'))).toBe('content');
 });
 
 test('the prefix of an ioredis client is respected', async () => {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { eventually, World } from '../../../../testbed/index.ts';
+import { connectionOf } from '../../src/blocks/redis.ts';
 import {
   createCache,
   createHistory,
@@ -77,6 +78,12 @@ async function useEachBlock(client: AppClient): Promise<void> {
     return lock.fence;
   });
   expect(await locks.run('job', (lock) => lock.fence)).toBeGreaterThan(fence as number);
+
+  const bytes = Buffer.from([0xff, 0xfe]);
+  await connectionOf(redis).send(['SET', redis.key('bytes'), bytes]);
+  const exported: unknown[] = [];
+  for await (const key of redis.exportAll()) exported.push(key);
+  expect(exported).toContainEqual({ key: 'bytes', type: 'string', expiresIn: null, value: bytes });
 
   expect(await redis.deleteAll()).toBeGreaterThan(0);
   expect(await createState(redis, 'count').get()).toMatchObject({ value: undefined });
