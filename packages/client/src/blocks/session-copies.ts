@@ -10,7 +10,9 @@ export interface Copy {
   /** Until then Redis has the session, unless it has ended. 0 if Redis has never had it. */
   storedUntil: number;
   /** Until then, by `performance.now()`, the application may get it while Redis is away. */
-  readonly trustedUntil: number;
+  trustedUntil: number;
+  /** Its ID was logged out, and has a session again. That Redis has the key no longer confirms this copy. */
+  isIdReused?: boolean;
   /** The application has got it from `get`, and hasn't heard since that it has ended. */
   wasRead: boolean;
 }
@@ -24,16 +26,18 @@ export class SessionCopies {
   readonly #logouts: Logouts;
   readonly #memory: Memory<Copy>;
   readonly #every: number;
+  readonly #trustMs: number;
   /** The keys that this round of comparisons has yet to reach. */
   #uncompared: string[] = [];
   #checks = 0;
   #isWatching = false;
 
-  constructor(keys: SessionKeys, logouts: Logouts, maxBytes: number, every: number) {
+  constructor(keys: SessionKeys, logouts: Logouts, maxBytes: number, every: number, trustMs: number) {
     this.#keys = keys;
     this.#logouts = logouts;
     this.#memory = new Memory(maxBytes);
     this.#every = Math.min(every, maxTimerMs);
+    this.#trustMs = trustMs;
   }
 
   get(key: string): Copy | undefined {
@@ -51,6 +55,11 @@ export class SessionCopies {
   end(key: string): void {
     const copy = this.#memory.peek(key);
     if (copy && copy.text !== null) this.set(key, { ...copy, text: null });
+  }
+
+  /** `askedAt`: when this process asked Redis, which still had the session. Any logout of it is later. */
+  renewTrust(copy: Copy, askedAt: number): void {
+    if (!copy.isIdReused) copy.trustedUntil = Math.max(copy.trustedUntil, askedAt + this.#trustMs);
   }
 
   /** The timer must not keep sessions alive that the application no longer uses. */
@@ -77,23 +86,27 @@ export class SessionCopies {
 
   async #readLogouts(): Promise<void> {
     // The ID may have a new session by now. If Redis can't say so any more, the logout counts.
-    for await (const ended of this.#logouts.read()) await this.#endIfMissing(ended, true);
+    for await (const ended of this.#logouts.read()) await this.#checkCopies(ended, true);
   }
 
-  /** Finds what the stream doesn't have: logouts by older versions of this library, and keys deleted in other ways. */
+  /** Keeps idle sessions trusted, and finds what the stream doesn't have: keys that were deleted in other ways. */
   async #compare(): Promise<void> {
     // The sessions that were used last come first.
     const step = this.#uncompared.splice(-this.#keys.stepSize);
-    await this.#endIfMissing(step, false);
+    await this.#checkCopies(step, false);
   }
 
-  async #endIfMissing(keys: readonly string[], withUnanswered: boolean): Promise<void> {
+  async #checkCopies(keys: readonly string[], wereLoggedOut: boolean): Promise<void> {
     const asked = new Map(keys.map((key) => [key, this.#memory.peek(key)] as const).filter(([, one]) => isStored(one)));
     if (asked.size === 0) return;
-    for (const key of await this.#keys.missing([...asked.keys()], withUnanswered)) {
+    const askedAt = performance.now();
+    for (const [key, exists] of await this.#keys.checkExistence([...asked.keys()])) {
       const copy = this.#memory.peek(key);
       // Redis may have confirmed a newer copy meanwhile.
-      if (copy === asked.get(key) && isStored(copy)) this.end(key);
+      if (!copy || copy !== asked.get(key) || !isStored(copy)) continue;
+      if (exists && wereLoggedOut) copy.isIdReused = true;
+      else if (exists) this.renewTrust(copy, askedAt);
+      else if (exists === false || wereLoggedOut) this.end(key);
     }
   }
 }

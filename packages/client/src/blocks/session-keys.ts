@@ -73,25 +73,25 @@ export class SessionKeys {
     return () => runOnce(end, [key, `${key}:ended`], []).catch(this.#instead(['DEL', key]));
   }
 
-  /** How many keys `missing` should get at a time. */
+  /** How many keys `checkExistence` should get at a time. */
   get stepSize(): number {
     this.#canCount ??= !this.#connection.isCluster;
     return this.#canCount ? 500 : 50;
   }
 
-  /** The keys that Redis doesn't have. Usually it has all, which one command shows, except in a cluster. */
-  async missing(keys: readonly string[], withUnanswered: boolean): Promise<string[]> {
+  /** Null for a key without an answer. Usually Redis has all, which one command shows, except in a cluster. */
+  async checkExistence(keys: readonly string[]): Promise<[key: string, exists: boolean | null][]> {
     let hasCountFailed = false;
     if (this.#canCount && keys.length > 1) {
       const count = await this.#optional.send(['EXISTS', ...keys]).then(Number, () => null);
-      if (count === keys.length) return [];
+      if (count === keys.length) return keys.map((key) => [key, true]);
       hasCountFailed = count === null;
     }
     // One shard may be away while the others answer.
     const ttls = await Promise.all(keys.map((key) => this.#connection.send(['PTTL', key]).then(Number, () => null)));
     // Redis answers, so this user may not count, or there is a cluster behind a proxy.
     if (hasCountFailed && !ttls.includes(null)) this.#canCount = false;
-    return keys.filter((_, index) => ttls[index] === -2 || (withUnanswered && ttls[index] === null));
+    return keys.map((key, index) => [key, ttls[index] === null ? null : ttls[index] !== -2]);
   }
 
   /** For a user who may not run scripts. */

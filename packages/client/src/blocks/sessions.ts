@@ -17,8 +17,9 @@ export interface SessionOptions {
    */
   memoryBytes?: number;
   /**
-   * While Redis is away, a session is accepted from memory for this long after this process last read or wrote it in
-   * Redis. After that, `get` fails. With 0, every call fails while Redis is away. Default: no limit.
+   * While Redis is away, a session is accepted from memory for this long after Redis last confirmed it to this process.
+   * After that, `get` fails. So a logout at another process holds here after this time at the latest. With 0, every
+   * call fails while Redis is away. Default: 30 seconds.
    */
   trustMemory?: Duration;
   /** How often this process asks Redis for logouts at other processes. Default: 250 ms. */
@@ -27,6 +28,9 @@ export interface SessionOptions {
   name?: string;
   codec?: Codec;
 }
+
+/** Until Redis has a logout, other processes accept the session, and so would this one after a restart. */
+const logoutPolicy: Policy = () => 'fail-and-wait';
 
 export const createSessions = <T = unknown>(redis: Redis, options: SessionOptions = {}): Sessions<T> =>
   new Sessions(redis, options);
@@ -49,8 +53,6 @@ export class Sessions<T> {
   /** Each request touches its session. That Redis takes no writes is no reason to fail all who are logged in. */
   readonly #touchPolicy: Policy = (error) =>
     isRefusal(error) && !isDenial(error) ? 'wait' : this.#changePolicy(error);
-  /** While Redis answers reads, the other processes still accept the session. The application has to know that. */
-  readonly #logoutPolicy: Policy = (error) => (this.#canWait(error) && !isRefusal(error) ? 'wait' : 'fail-and-wait');
 
   constructor(
     redis: Redis,
@@ -60,18 +62,18 @@ export class Sessions<T> {
       every = '250ms',
       name = 'session',
       codec = json,
-      trustMemory,
+      trustMemory = '30s',
     }: SessionOptions,
   ) {
     const connection = connectionOf(redis);
     this.#connection = connection;
-    this.#trustMs = trustMemory === undefined ? Number.POSITIVE_INFINITY : milliseconds(trustMemory, 0);
+    this.#trustMs = milliseconds(trustMemory, 0);
     this.#prefix = prefixOf(redis, name);
     this.#ttl = milliseconds(ttl);
     this.#codec = codec;
     this.#keys = new SessionKeys(connection);
     this.#logouts = new Logouts(connection, `${this.#prefix}logouts`);
-    this.#copies = new SessionCopies(this.#keys, this.#logouts, memoryBytes, milliseconds(every));
+    this.#copies = new SessionCopies(this.#keys, this.#logouts, memoryBytes, milliseconds(every), this.#trustMs);
     this.#outbox = new Outbox(connection, memoryBytes);
   }
 
@@ -121,6 +123,7 @@ export class Sessions<T> {
     });
   }
 
+  /** Fails unless Redis has stored the logout. This process then refuses the session anyway, and tries again. */
   async destroy(id: string): Promise<void> {
     const key = this.#key(id);
     this.#copies.set(key, {
@@ -131,7 +134,7 @@ export class Sessions<T> {
       wasRead: false,
     });
     const end = this.#keys.ender(key);
-    await this.#outbox.write(key, null, this.#logoutPolicy, async () => {
+    await this.#outbox.write(key, null, logoutPolicy, async () => {
       await end();
       await this.#logouts.announce(key);
     });
@@ -159,8 +162,11 @@ export class Sessions<T> {
 
   /** Ends the copy of a session whose change waits, if another process has ended that session. */
   async #checkWaiting(key: string): Promise<void> {
-    const isStored = Date.now() < (this.#copies.get(key)?.storedUntil ?? 0);
+    const copy = this.#copies.get(key);
+    const isStored = Date.now() < (copy?.storedUntil ?? 0);
+    const askedAt = performance.now();
     if (isStored ? (await this.#keys.read(key)) === null : await this.#keys.hasEnded(key)) this.#copies.end(key);
+    else if (copy) this.#copies.renewTrust(copy, askedAt);
   }
 
   /** Returns false if the session has ended. */

@@ -2,9 +2,10 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
-import { eventually, startServer, World } from '../../../../testbed/index.ts';
+import { eventually, startProxy, startServer, World } from '../../../../testbed/index.ts';
 import { npmPackage } from '../../../../testbed/npm-packages.ts';
 import { expressStore } from '../../src/blocks/express.ts';
+import { SessionCopies } from '../../src/blocks/session-copies.ts';
 import { createSessions } from '../../src/blocks/sessions.ts';
 import { RedisUnavailable } from '../../src/breaker/index.ts';
 import { ask, openClient, openers } from './clients.ts';
@@ -26,7 +27,7 @@ test.each(openers)('%s: sessions go on while Redis is away', async (_, open) => 
   await sessions.set('new "\n{}', { user: 3 });
   await sessions.touch('new "\n{}', '2h');
   await sessions.touch('known', '2h');
-  await sessions.destroy('leaves');
+  await expect(sessions.destroy('leaves')).rejects.toThrow(RedisUnavailable);
   await sessions.touch('leaves');
   expect(await Promise.all(['new "\n{}', 'leaves', 'unknown'].map((id) => sessions.get(id)))).toEqual([
     { user: 3 },
@@ -128,7 +129,10 @@ test('keeps the sessions of express-session', async () => {
 test('trustMemory limits how long a session is accepted without Redis', async () => {
   const server = await startServer(world, durable);
   const redis = openClient(world, server.port);
-  const [limited, never] = [createSessions(redis, { trustMemory: '1h' }), createSessions(redis, { trustMemory: 0 })];
+  const [limited, never] = [
+    createSessions(redis, { trustMemory: '1h', every: '1h' }),
+    createSessions(redis, { trustMemory: 0 }),
+  ];
   const now = performance.now.bind(performance);
   let minutes = 0;
   const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + minutes * 60_000);
@@ -150,6 +154,42 @@ test('trustMemory limits how long a session is accepted without Redis', async ()
   await server.start();
   await eventually('Redis is back', async () => (await limited.get('idle')) === 2);
   expect([await never.get('a'), await never.get('b')]).toEqual([null, null]);
+});
+
+test('a process that is cut off accepts a session for 30 seconds after Redis last had it', async () => {
+  const server = await startServer(world);
+  const proxy = await startProxy(world, server.port);
+  const here = createSessions(openClient(world, proxy.port), { every: 10 });
+  const elsewhere = createSessions(openClient(world, server.port));
+  const now = performance.now.bind(performance);
+  let seconds = 0;
+  using _ = vi.spyOn(performance, 'now').mockImplementation(() => now() + seconds * 1000);
+  using renew = vi.spyOn(SessionCopies.prototype, 'renewTrust');
+  for (const id of ['idle', 'reused']) await here.set(id, 'first');
+  // Both happen before the process can look.
+  await server.call(
+    'EVAL',
+    `redis.call('SET', KEYS[1], '"second"', 'KEEPTTL')
+    redis.call('XADD', KEYS[2], '*', 'key', KEYS[1])`,
+    '2',
+    'session:{reused}',
+    'session:logouts',
+  );
+  seconds = 20;
+  const since = performance.now();
+  await eventually('Redis has confirmed the idle session', () => renew.mock.calls.some(([, at]) => at >= since));
+  proxy.lead(null);
+  await elsewhere.destroy('idle');
+  seconds = 35;
+  expect(await here.get('idle')).toBe('first');
+  await expect(here.get('reused')).rejects.toThrow(RedisUnavailable);
+  await here.touch('idle');
+  await here.update('idle', 'changed');
+  seconds = 50;
+  await expect(here.get('idle')).rejects.toThrow(RedisUnavailable);
+  proxy.lead(server.port);
+  await eventually('it learns of the logout', async () => (await here.get('idle')) === null);
+  expect([await elsewhere.get('idle'), await here.get('reused')]).toEqual([null, 'second']);
 });
 
 test.each(openers)('%s: a touch that has waited leaves the TTL of a later change', async (_, open) => {

@@ -26,3 +26,17 @@ test('a library that sends a write twice is found, and the report names the call
     expect.stringMatching(/^✖ ran-twice: command, ioredis.*FAULT lost-answer \(command\).*on counter:command: ok/s),
   );
 });
+
+test('a library that accepts an ended session for too long is found', async () => {
+  const library = join(import.meta.dirname, 'app/trusting-library.ts');
+  const step: PlanStep = {
+    server: null,
+    apps: ['node-redis', 'ioredis-plain'].map((app) => ({ kind: 'cut-off', app, ms: 1500, write: 'session' })),
+    calmMs: 1500,
+  };
+  const history = await runRound({ library, seed: 1, plan: [step, step, step, step], isVariant: false });
+  const report = checkHistory(history).map((violation) => describe(history, violation));
+  expect(report).toContainEqual(
+    expect.stringMatching(/^✖ ended-session-accepted.*The limit is 400 ms.*FAULT cut-off/s),
+  );
+});

@@ -4,14 +4,14 @@ import { writePatterns } from './app/keys.ts';
 import type { AppProcess } from './app-process.ts';
 import type { AppFaultKind, Fault } from './checker/history.ts';
 import { now } from './history-file.ts';
-import type { AppFault, ServerFault } from './plan.ts';
+import { type AppFault, type ServerFault, shortTrustMs } from './plan.ts';
 import type { Servers } from './servers.ts';
 
 /** A `lost-answer` waits this long for its write. If the app sends none, the fault counts as a `cut`. */
 const writeMs = 5000;
 
 /** Causes a fault, and ends it. */
-export async function disturbApp({ kind, ms, write }: AppFault, app: AppProcess): Promise<Fault> {
+export async function disturbApp({ kind, ms, write }: AppFault, app: AppProcess, servers: Servers): Promise<Fault> {
   const start = now();
   const ended = (as: AppFaultKind): Fault => ({ kind: as, app: app.name, start, end: now() });
   switch (kind) {
@@ -26,6 +26,11 @@ export async function disturbApp({ kind, ms, write }: AppFault, app: AppProcess)
     }
     case 'cut':
       app.proxy.cut();
+      break;
+    case 'cut-off':
+      app.proxy.lead(null);
+      await sleep(3 * shortTrustMs + ms);
+      app.proxy.leadNew(servers.primary.port);
       break;
     case 'silence':
       app.proxy.hold();

@@ -13,6 +13,6 @@ test('a seed decides the plan', () => {
 test('a plan has as many faults as were asked for, and begins with every kind', () => {
   for (let seed = 1; seed <= 100; seed += 1) {
     expect(kindsOf(seed, seed)).toHaveLength(seed);
-    expect(kindsOf(seed, 10).toSorted()).toEqual([...appFaultKinds, ...serverFaultKinds].toSorted());
+    expect(kindsOf(seed, 11).toSorted()).toEqual([...appFaultKinds, ...serverFaultKinds].toSorted());
   }
 });

@@ -2,11 +2,14 @@ import { Random } from '../../../rediscue/test/stack/soak/random.ts';
 import { type Write, writePatterns } from './app/keys.ts';
 import { type AppFaultKind, appFaultKinds, type ServerFaultKind, serverFaultKinds } from './checker/history.ts';
 
+/** The `trustMemory` of two apps, which each `cut-off` outlasts. The others have to learn of logouts by themselves. */
+export const shortTrustMs = 400;
+
 export const apps = [
-  { name: 'node-redis', client: 'node-redis', isShared: true },
-  { name: 'node-redis-plain', client: 'node-redis', isShared: false },
-  { name: 'ioredis', client: 'ioredis', isShared: true },
-  { name: 'ioredis-plain', client: 'ioredis', isShared: false },
+  { name: 'node-redis', client: 'node-redis', isShared: true, trustMs: shortTrustMs },
+  { name: 'node-redis-plain', client: 'node-redis', isShared: false, trustMs: 30_000 },
+  { name: 'ioredis', client: 'ioredis', isShared: true, trustMs: 30_000 },
+  { name: 'ioredis-plain', client: 'ioredis', isShared: false, trustMs: shortTrustMs },
 ] as const;
 
 export interface AppFault {
@@ -35,6 +38,7 @@ export interface PlanStep {
 const appWeights: Record<AppFaultKind, number> = {
   'lost-answer': 12,
   cut: 3,
+  'cut-off': 3,
   silence: 2,
   'pause-app': 4,
   'kill-app': 1,
@@ -44,7 +48,7 @@ const weightedAppKinds = appFaultKinds.flatMap((kind) => Array<AppFaultKind>(app
 /** A block has several kinds of writes, so it gets more of the lost answers. */
 const blockWrites: Write[] = ['state', 'lock', 'session'];
 
-/** The same seed gives the same plan. Its first five steps have every kind of fault. */
+/** The same seed gives the same plan. Its first six steps have every kind of fault. */
 export function planFaults(seed: number, count: number): PlanStep[] {
   const random = new Random(seed);
   const shuffled = <T>(all: readonly T[]): T[] =>
@@ -60,7 +64,8 @@ export function planFaults(seed: number, count: number): PlanStep[] {
   const [firstOfServer, firstOfApps] = [shuffled(serverFaultKinds), shuffled(appFaultKinds)];
   const steps: PlanStep[] = [];
   for (let left = count; left > 0;) {
-    const kind = firstOfServer.pop() ?? (random.chance(0.6) ? random.pick(serverFaultKinds) : null);
+    const kind =
+      firstOfServer.pop() ?? (firstOfApps.length === 0 && random.chance(0.6) ? random.pick(serverFaultKinds) : null);
     const server = kind && { kind, ms: duration(), isCrash: random.chance(0.5) };
     if (server) left -= 1;
     const wanted = firstOfApps.length > 0 ? 1 : random.pick(server ? [0, 1, 2] : [2, 3]);

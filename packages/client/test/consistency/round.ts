@@ -37,7 +37,9 @@ export async function runRound({ library, seed, plan, isVariant }: RoundSettings
     storedSessions.push(await servers.sessions());
     const running = [
       ...(step.server ? [disturbServer(step.server, servers, apps)] : []),
-      ...step.apps.map((fault) => disturbApp(fault, apps.find(({ name }) => name === fault.app) as AppProcess)),
+      ...step.apps.map((fault) =>
+        disturbApp(fault, apps.find(({ name }) => name === fault.app) as AppProcess, servers),
+      ),
     ];
     // If one fails, the others must not start a process after the round has ended.
     await Promise.allSettled(running);

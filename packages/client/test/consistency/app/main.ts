@@ -15,6 +15,8 @@ export interface AppSettings extends ClientSettings {
   library: string;
   /** Whether the blocks share the protected client. Otherwise they have one without `protect`. */
   isShared: boolean;
+  /** The `trustMemory` of its sessions. */
+  trustMs: number;
   file: string;
   seed: number;
 }
@@ -65,6 +67,6 @@ await Promise.all([
   // `readsToLearn` of these take longer than the library needs to notice a logout.
   repeat(state.read, 50, 50),
   repeat(locks(app), 0, 200),
-  repeat(sessions(app), 0, 80),
+  repeat(sessions(app, settings.trustMs), 0, 80),
   repeat(async () => process.ppid === parent || process.exit(), 1000, 1000),
 ]);

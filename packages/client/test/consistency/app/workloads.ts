@@ -111,8 +111,8 @@ const loginEveryMs = 250;
 const cookiesKept = 60;
 
 /** Run one step at a time: a `set` that is overtaken by a logout of its own process counts as a new login. */
-export function sessions({ name, names, library, redis, random, record }: App): Step {
-  const all = library.createSessions<{ views: number }>(redis, { every: 40 });
+export function sessions({ name, names, library, redis, random, record }: App, trustMs: number): Step {
+  const all = library.createSessions<{ views: number }>(redis, { every: 40, trustMemory: trustMs });
   const slotNow = (): number => Math.floor(now() / loginEveryMs);
   const withHealth = (kind: OperationKind, id: string, call: () => Promise<Result>) =>
     record(kind, id, async () => {
@@ -131,7 +131,7 @@ export function sessions({ name, names, library, redis, random, record }: App): 
     }
     const isNew = cookies.length === 0 || random.chance(0.5);
     const id = isNew ? `${random.pick(names)}:${slot - random.pick([1, 2])}` : random.pick(cookies);
-    const visit = await withHealth('visit', id, async () => ({ isAlive: (await all.get(id)) !== null }));
+    const visit = await withHealth('visit', id, async () => ({ isAlive: (await all.get(id)) !== null, trustMs }));
     if (!visit?.isAlive) return;
     if (!cookies.includes(id)) cookies = [...cookies, id].slice(-cookiesKept);
     if (random.chance(isNew ? 0.1 : 0.5)) await withHealth('logout', id, () => all.destroy(id).then(() => ({})));

@@ -150,9 +150,9 @@ describe('locks', () => {
 
 describe('sessions', () => {
   const logout = call('logout', 100, { result: { isHealthy: true } });
-  const waitingLogout = call('logout', 100, { result: { isHealthy: false } });
+  const waitingLogout = call('logout', 100, { outcome: 'failed' });
   const visit = (app: string, start: number, isHealthy = false) =>
-    call('visit', start, { app, result: { isAlive: true, isHealthy } });
+    call('visit', start, { app, result: { isAlive: true, isHealthy, trustMs: 30_000 } });
   const stored = (start: number, ...ids: string[]) => ({ start, end: start + 1, ids });
   const reads = (length: number, start: number) =>
     Array.from({ length }, (_, index) =>
@@ -168,6 +168,20 @@ describe('sessions', () => {
   test('end at once in all processes that reach Redis', () => {
     expect(broken({ operations: [logout, visit('b', 102, true)] })).toEqual(accepted);
     expect(broken({ operations: [logout, visit('b', 100, true)] })).toEqual([]);
+  });
+
+  test('end in a process that is cut off, or has restarted, within its trustMemory', () => {
+    const check = (start: number, faults: Fault[] = []) =>
+      broken({ operations: [logout, visit('b', start)], faults: [fault('cut-off', 0, 60_000, 'b'), ...faults] });
+    expect([check(30_101), check(30_102)]).toEqual([[], accepted]);
+    expect(check(30_102, [fault('failover', 90, 110), fault('kill-app', 200, 210, 'b')])).toEqual(accepted);
+    expect(check(30_102, [fault('lossy-failover', 90, 110)])).toEqual([]);
+  });
+
+  test('are gone from Redis once a logout has succeeded, also during an outage', () => {
+    const operations = [call('logout', 100, { result: { isHealthy: false } })];
+    const faults = [fault('kill-server', 50, 150), fault('kill-app', 110, 120, 'a')];
+    expect(broken({ operations, faults, storedSessions: [stored(300, 'k')] })).toEqual(['ended-session-stored']);
   });
 
   test('end in the memory of a process that has had time to learn of it', () => {

@@ -10,7 +10,7 @@ export const operationKinds = [
 export type CounterKind = (typeof counterKinds)[number];
 export type OperationKind = (typeof operationKinds)[number];
 
-export const appFaultKinds = ['lost-answer', 'cut', 'silence', 'pause-app', 'kill-app'] as const;
+export const appFaultKinds = ['lost-answer', 'cut', 'cut-off', 'silence', 'pause-app', 'kill-app'] as const;
 export const serverFaultKinds = ['kill-server', 'pause-server', 'full-memory', 'failover', 'lossy-failover'] as const;
 export type AppFaultKind = (typeof appFaultKinds)[number];
 export type ServerFaultKind = (typeof serverFaultKinds)[number];
@@ -21,6 +21,8 @@ export interface Result {
   list?: { length: number; last: string | null };
   /** A visit got its session. */
   isAlive?: boolean;
+  /** The `trustMemory` of a visit's process. */
+  trustMs?: number;
   /** `stateOf` had no fault before the call, and none after it. */
   isHealthy?: boolean;
 }

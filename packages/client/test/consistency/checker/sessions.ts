@@ -56,14 +56,14 @@ const wasAnswered = (history: History, operation: Operation): boolean =>
   faultsDuring(history, operation.app, operation).length === 0;
 
 /**
- * A logout also succeeds if it has to wait in memory. A visit sends what waits, but the first one may only have joined
- * an attempt that failed. `answered`: the visits that Redis has answered.
+ * A logout that succeeded is in Redis. One that failed waits in memory: a visit sends what waits, but the first one may
+ * only have joined an attempt that failed. `answered`: the visits that Redis has answered.
  */
 function confirmedEnd(history: History, logout: Operation, answered: readonly Operation[]): End | null {
-  if (logout.outcome !== 'ok') return null;
-  const next = wasAnswered(history, logout)
-    ? logout
-    : answered.filter(({ process, start }) => process === logout.process && start > logout.end)[1];
+  const next =
+    logout.outcome === 'ok'
+      ? logout
+      : answered.filter(({ process, start }) => process === logout.process && start > logout.end)[1];
   return next && !mayBeLost(history, { start: logout.start, end: next.end }) ? { at: next.end, logout } : null;
 }
 
@@ -76,13 +76,16 @@ function checkVisit(
   reads: readonly Operation[],
 ): Violation | null {
   const rule = 'ended-session-accepted';
-  const own = logouts.find((one) => one.process === visit.process && one.outcome === 'ok' && one.end < visit.start);
+  const own = logouts.find((one) => one.process === visit.process && one.end < visit.start);
   if (own && !mayBeLost(history, { start: own.start, end: visit.end }))
     return { rule, text: 'The process accepted a session that it had ended itself.', operations: [visit, own] };
   if (end === undefined || visit.start <= end.at) return null;
   const operations = [visit, end.logout];
   if (wasAnswered(history, visit))
     return { rule, text: 'The process accepted an ended session while Redis was healthy.', operations };
+  const text = `The process accepted a session that had ended ${Math.round(visit.start - end.at)} ms before.`;
+  const trustMs = visit.result?.trustMs ?? 0;
+  if (visit.start > end.at + trustMs) return { rule, text: `${text} The limit is ${trustMs} ms.`, operations };
   const between = reads.filter((read) => read.start > end.at && read.end < visit.start);
   const hadTime = between.some((first, index) => {
     const row = between.slice(index, index + readsToLearn);
@@ -90,6 +93,5 @@ function checkVisit(
     if (last === undefined || row.some(({ result }) => result?.list === undefined)) return false;
     return faultsDuring(history, visit.app, { start: first.start, end: last.end }).length === 0;
   });
-  const text = `The process accepted a session that had ended ${Math.round(visit.start - end.at)} ms before.`;
   return hadTime ? { rule, text: `${text} It could reach Redis in between.`, operations } : null;
 }
