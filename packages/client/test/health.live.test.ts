@@ -7,6 +7,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { eventually, freePort, npmPackage, startServer, World } from '../../../testbed/index.ts';
 import { healthOf } from '../../rediscue/src/diagnose/sources/probes/app/health-body.ts';
 import type { RedisClient } from '../src/clients/index.ts';
+import { type Code, causes, faultWith, withoutCredentials } from '../src/faults/causes.ts';
 import { type HealthHandler, health, ready } from '../src/index.ts';
 
 const world = new World();
@@ -21,6 +22,7 @@ async function ask(port: number) {
   const response = await fetch(`http://127.0.0.1:${port}/ready`);
   const text = await response.text();
   expect(performance.now() - since).toBeLessThan(limitMs);
+  expect(text).not.toContain('127.0.0.1');
   expect(response.headers.get('content-type')).toContain('application/json');
   const seen = healthOf(text, (part) => part)?.health;
   const [redis] = seen?.dependencies ?? [];
@@ -86,7 +88,7 @@ describe.each(Object.entries(frameworks))('%s', (_, start) => {
     expect(await ask(port)).toMatchObject({ http: 200, status: 'ok', isOk: true });
     await server.stop();
     await eventually('the client notices', () => !client.isReady);
-    const text = `Nothing is running on 127.0.0.1:${server.port}.`;
+    const text = "Nothing is running on the server's port.";
     expect(await ask(port)).toMatchObject({ http: 503, status: 'unavailable', isOk: false, text });
   });
 });
@@ -100,6 +102,13 @@ test('an application that works without Redis stays ready', async () => {
     isOk: false,
     body: { checks: { redis: { code: 'network/nothing-listening', step: 'connect' } } },
   });
+});
+
+test('no cause shows the address', () => {
+  const subject = { name: 'cache.internal:6390', host: 'cache.internal' };
+  const faults = (Object.keys(causes) as Code[]).map((code) => faultWith(code, 'connect', subject));
+  for (const { publicCause, fix } of [...faults, withoutCredentials('authenticate', subject)])
+    expect(`${publicCause} ${fix}`).not.toMatch(/cache\.internal|6390|NAME|HOST/);
 });
 
 test('a server that hangs, refuses writes or is slow', async () => {

@@ -76,6 +76,7 @@ test('waits for a server that is late, and says why', async () => {
     step: 'connect',
     meaning: 'away',
     cause: `Nothing is running on 127.0.0.1:${port}.`,
+    publicCause: "Nothing is running on the server's port.",
     fix: "Start Redis there, or correct the port in this client's address.",
   });
 });

@@ -65,6 +65,7 @@ export function denialOf({ words, key }: Command, place: 'command' | 'script', s
     step: 'write',
     meaning: 'settings',
     cause: `${server} doesn't let this client run ${what}${keys}.`,
+    publicCause: `The server doesn't let this client run ${what}${keys}.`,
     fix: `Allow ${names.join(', ')}${keys} for the user of this client: \`ACL SETUSER\`.`,
   };
 }

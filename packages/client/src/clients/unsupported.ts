@@ -10,11 +10,13 @@ const faults = new WeakMap<object, Map<string, Fault>>();
  * keeps running.
  */
 export function reportUnsupported(owner: object, lack: string, consequence: string): void {
+  const cause = `@rediscue/client does not fully support ${lack}, so ${consequence}.`;
   const fault: Fault = {
     code: 'client/unsupported',
     step: 'ping',
     meaning: 'settings',
-    cause: `@rediscue/client does not fully support ${lack}, so ${consequence}.`,
+    cause,
+    publicCause: cause,
     fix: "Use a client and a version from Rediscue's docs/client-versions.md, or update @rediscue/client.",
   };
   const known = faults.get(owner) ?? new Map();

@@ -191,13 +191,22 @@ export type Code = keyof typeof causes;
 export function faultWith(code: Code, step: Step, { name, host }: Subject): Fault {
   const [meaning, cause, fix] = causes[code];
   const text = cause.replace('NAME', () => name).replace('HOST', () => host);
-  return { code, step, meaning, cause: text, fix };
+  return { code, step, meaning, cause: text, publicCause: omitAddress(cause), fix };
 }
+
+const omitAddress = (cause: string): string =>
+  cause
+    .replace('primary NAME', 'primary')
+    .replace('name `HOST`', 'name of the server')
+    .replace('running on NAME', "running on the server's port")
+    .replace(/^NAME/, 'The server')
+    .replace(/NAME|`HOST`/, 'the server');
 
 /** The application's own function gave no credentials. It may do so the next time. */
 export const withoutCredentials = (step: Step, subject: Subject): Fault => ({
   ...faultWith('auth/password-missing', step, subject),
   meaning: 'wait',
   cause: `This client has no password for ${subject.name}: its \`credentialsProvider\` failed.`,
+  publicCause: 'This client has no password: its `credentialsProvider` failed.',
   fix: 'Check the service that gives the credentials.',
 });

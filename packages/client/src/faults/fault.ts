@@ -18,6 +18,8 @@ export interface Fault {
   meaning: Meaning;
   /** The root cause in one sentence, without secrets. */
   cause: string;
+  /** The same without the server's address, for answers that strangers may read. */
+  publicCause: string;
   /** What to do about it, in one sentence. */
   fix: string;
 }

@@ -66,7 +66,7 @@ async function answer(client: RedisClient, { policy, limitMs = 800, write = true
     const body = { status: 'ok', checks: { redis: { status: 'up', ms: steps.at(-1)?.ms } }, ...faultsOf(client) };
     return { status: 200, body: JSON.stringify(body), headers };
   } catch (error) {
-    const { code, step, cause: message, fix } = (error as ProbeFailure).fault;
+    const { code, step, publicCause: message, fix } = (error as ProbeFailure).fault;
     const isDegraded = policy === 'degraded';
     const { breaker, since } = stateIfStarted(client) ?? {};
     const redis = { status: 'down', code, step, message, fix, breaker, since };
@@ -77,6 +77,6 @@ async function answer(client: RedisClient, { policy, limitMs = 800, write = true
 
 /** They don't change the status: the application works, only with less protection. */
 function faultsOf(client: RedisClient): { faults?: { code: string; message: string; fix: string }[] } {
-  const faults = unsupportedParts(client).map(({ code, cause: message, fix }) => ({ code, message, fix }));
+  const faults = unsupportedParts(client).map(({ code, publicCause: message, fix }) => ({ code, message, fix }));
   return faults.length > 0 ? { faults } : {};
 }

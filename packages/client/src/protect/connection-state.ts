@@ -156,7 +156,7 @@ export class ConnectionState {
 
   #refusal(loss: keyof typeof losses): RedisUnavailable {
     const [cause, fix] = losses[loss];
-    const fault = { ...faultWith('process/not-running', 'connect', this.#subject()), cause, fix };
+    const fault = { ...faultWith('process/not-running', 'connect', this.#subject()), cause, publicCause: cause, fix };
     return new RedisUnavailable({ fault, since: performance.now() });
   }
 }

@@ -223,7 +223,8 @@ describe.each(openers)('%s', (_, open) => {
     const message = `127.0.0.1:${server.port} doesn't let this client run SET on \`session:*\`.`;
     for (const id of ['secret', 'other']) await expect(sessions.set(id, 1)).rejects.toMatchObject({ message });
     expect(warnings.filter((text) => text.startsWith(message))).toHaveLength(1);
-    for (const _ of [1, 2]) expect(await status()).toMatchObject({ status: 'down', message });
+    const shown = "The server doesn't let this client run SET on `session:*`.";
+    for (const _ of [1, 2]) expect(await status()).toMatchObject({ status: 'down', message: shown });
     // Sessions need no scripts.
     await server.call('ACL', 'SETUSER', 'app', '~session:*', '-eval');
     await sessions.set('secret', 1);
