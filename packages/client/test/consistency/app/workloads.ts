@@ -109,6 +109,8 @@ export function locks({ library, redis, random, file, record }: App): Step {
 /** Each app has one login in each such time. So all apps can work out the IDs of new sessions. */
 const loginEveryMs = 250;
 const cookiesKept = 60;
+/** How many logins back the apps keep visiting each other's sessions. */
+const revisitedSlots = 16;
 
 /** Run one step at a time: a `set` that is overtaken by a logout of its own process counts as a new login. */
 export function sessions({ name, names, library, redis, random, record }: App, trustMs: number): Step {
@@ -120,6 +122,8 @@ export function sessions({ name, names, library, redis, random, record }: App, t
       const result = await call();
       return { ...result, isHealthy: wasHealthy && library.stateOf(redis).fault === null };
     });
+  const visitSession = (id: string): Promise<Result | undefined> =>
+    withHealth('visit', id, async () => ({ isAlive: (await all.get(id)) !== null, trustMs }));
   let cookies: string[] = [];
   let lastLogin = slotNow();
 
@@ -129,9 +133,12 @@ export function sessions({ name, names, library, redis, random, record }: App, t
       lastLogin = slot;
       await record('login', `${name}:${slot}`, () => all.set(`${name}:${slot}`, { views: 0 }).then(() => ({})));
     }
+    // So each process has copies of sessions that others end, and still gets requests for them when it is cut off.
+    const earlier = slot - 1 - Math.floor(random.next() ** 2 * revisitedSlots);
+    await Promise.all(names.map((other) => visitSession(`${other}:${earlier}`)));
     const isNew = cookies.length === 0 || random.chance(0.5);
     const id = isNew ? `${random.pick(names)}:${slot - random.pick([1, 2])}` : random.pick(cookies);
-    const visit = await withHealth('visit', id, async () => ({ isAlive: (await all.get(id)) !== null, trustMs }));
+    const visit = await visitSession(id);
     if (!visit?.isAlive) return;
     if (!cookies.includes(id)) cookies = [...cookies, id].slice(-cookiesKept);
     if (random.chance(isNew ? 0.1 : 0.5)) await withHealth('logout', id, () => all.destroy(id).then(() => ({})));
