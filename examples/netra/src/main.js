@@ -3,7 +3,7 @@
 import { createServer } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { createClient } from '@redis/client';
-import { createHistory, guardSockets, health, ready } from '@rediscue/client';
+import { createHistory, guardSockets, health, RedisUnavailable, ready } from '@rediscue/client';
 import { WebSocketServer } from 'ws';
 import { createLogin } from './login.js';
 import { chatPage, loginPage } from './page.js';
@@ -33,7 +33,7 @@ const login = createLogin(redis, settings.passwords);
 const roomOf = async (request) => (await login.userOf(request)) ?? 'lobby';
 
 const isHealthy = health(redis, { policy: 'degraded' });
-const server = createServer(async (request, response) => {
+async function respond(request, response) {
   const { pathname, search } = new URL(request.url, 'http://netra');
   if (pathname === '/') {
     if (request.method === 'POST') return login.logIn(request, response);
@@ -44,17 +44,29 @@ const server = createServer(async (request, response) => {
   if (pathname !== '/messages') return isHealthy(request, response);
   const room = await roomOf(request);
   if (request.method === 'GET') return response.end(JSON.stringify(await chat.read(room)));
-  response.writeHead(202).end(await say(room, await text(request)));
-});
+  const where = await say(room, await text(request));
+  response.writeHead(202).end(where);
+}
+// After 30 seconds without Redis, nobody knows whether a user is still logged in.
+const server = createServer((request, response) =>
+  respond(request, response).catch((error) => {
+    if (!(error instanceof RedisUnavailable)) throw error;
+    response.writeHead(503).end('Please try again later.');
+  }),
+);
 
 // Messages from other servers come through Redis. Without it, sockets are closed, and browsers know when to come back.
 const sockets = new WebSocketServer({ server });
 guardSockets(redis, { server: sockets });
 const rooms = new WeakMap();
 sockets.on('connection', async (socket, request) => {
-  const found = roomOf(request);
-  socket.on('message', async (message) => say(await found, String(message)));
+  const found = roomOf(request).catch(() => socket.close(1013, 'Please try again later.'));
+  socket.on('message', async (message) => {
+    const room = await found;
+    if (room !== undefined) await say(room, String(message));
+  });
   const room = await found;
+  if (room === undefined) return;
   rooms.set(socket, room);
   socket.send('welcome');
   for (const message of (await chat.read(room)).messages) socket.send(message);

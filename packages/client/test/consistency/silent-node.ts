@@ -86,7 +86,12 @@ async function* runApp(
       },
     );
   let hasFailed = false;
-  const failing = Promise.all([write().then(write), sessions.destroy(far), cache.delete(far)]).finally(() => {
+  const logout = assert.rejects(
+    sessions.destroy(far),
+    { name: 'RedisUnavailable' },
+    'A logout succeeded without Redis.',
+  );
+  const failing = Promise.all([write().then(write), logout, cache.delete(far)]).finally(() => {
     hasFailed = true;
   });
   const useHealthyShard = async (): Promise<void> => {
