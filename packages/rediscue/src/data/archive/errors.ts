@@ -83,7 +83,7 @@ export const archiveErrors = defineErrors({
       `${server} has min-replicas-to-write, so the archive has to read from a replica. ` +
       (replicas === 0
         ? 'None is connected that this machine can reach'
-        : "None of them is read-only, has the primary's keys and is open to the archive's user"),
+        : "None of them is up to date and open to the archive's user"),
     hint: replicaHint,
   },
   notCovered: {

@@ -89,7 +89,7 @@ export class Follower {
   readonly #watch: PrimaryWatch;
   /** Ends the present connection, or the wait for one, because another server has to give the stream. */
   #leaving = new AbortController();
-  /** While no replica can give the stream, this primary is told that the archive is late. */
+  /** While no replica can give the stream, a connection to this primary shows that the archive is late. */
   #waiting: { primary: Endpoint; asking: AbortController } | null = null;
   /** Since when it has waited for more bytes; null while it waits for the store. */
   #readySince: number | null = null;

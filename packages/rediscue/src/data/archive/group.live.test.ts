@@ -152,12 +152,28 @@ it('leaves a primary that gets min-replicas-to-write, and waits for a replica', 
   expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(primary)).contents);
 });
 
+it('has every write, and none of its own, from a replica that evicts and takes writes', { timeout }, async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world, { primary: limited, replica: limited });
+  const replica = replicas[0] as Server;
+  await eventually('it takes writes', () => primary.call('SET', 'first', '1').catch(() => false));
+  const evicting = { 'replica-ignore-maxmemory': 'no', 'maxmemory-policy': 'allkeys-random', maxmemory: '4mb' };
+  await replica.call('CONFIG', 'SET', 'replica-read-only', 'no', ...Object.entries(evicting).flat());
+  const archive = await startArchive(world, primary.port);
+  await archive.seen('backup');
+  await replica.call('SET', 'own', '1');
+  for (let id = 0; id < 100; id += 1) await primary.call('SETRANGE', `page:${id}`, '100000', 'x');
+  await eventually('it evicts', async () => /evicted_keys:[1-9]/.test(`${await replica.call('INFO')}`));
+  await archive.end();
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual((await contentsOf(primary)).contents);
+});
+
 it('says at a stop that it had no replica to read from', { timeout }, async () => {
   await using world = new World();
   const { primary, replicas } = await startReplicated(world, { primary: limited, replica: limited });
   await eventually('it takes writes', () => primary.call('SET', 'first', '1').catch(() => false));
   const archive = await startArchive(world, primary.port);
-  await replicas[0]?.call('CONFIG', 'SET', 'replica-read-only', 'no');
+  await replicas[0]?.call('ACL', 'SETUSER', 'default', '-psync');
   await replicas[0]?.call('CLIENT', 'KILL', 'TYPE', 'replica');
   await eventually('it waits', () => JSON.stringify(archive.events).includes('archive/no-replica'));
   await primary.call('SET', 'last', '1');

@@ -1,6 +1,6 @@
 import { detailOf } from '../../common/errors/errors.ts';
 import { infoNumber, isAbove } from '../../facts/servers/info.ts';
-import { parseInfo } from '../../redis/index.ts';
+import { type Connection, parseInfo } from '../../redis/index.ts';
 import { replicationErrors } from '../../redis/replication/errors.ts';
 import type { Position, Replica } from '../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../redis/target/index.ts';
@@ -8,6 +8,7 @@ import { attach, readInfo } from '../backup/sources/attach.ts';
 import { grantText, userOf } from '../backup/sources/errors.ts';
 import type { Candidate, SourceGroup } from '../backup/sources/find.ts';
 import { assertNoneLost } from '../backup/sources/own-snapshot.ts';
+import { followsPrimary } from '../backup/sources/proven-replica.ts';
 import { withoutReplicas } from '../backup/sources/source-group.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 import { positionIn } from './ask-offset.ts';
@@ -55,16 +56,19 @@ export async function openStream(
   const sources = needsReplica ? group : withoutReplicas(group);
   let continues = end;
   let sourceOffset: number | null = null;
-  const open = (greet: (info: Info | undefined) => Promise<{ from: Position | null; isContinued: boolean }>) =>
-    attach(sources, target, signal, async (connection) => {
+  const open = (greet: (info: Info | undefined) => Promise<{ from: Position | null; isContinued: boolean }>) => {
+    const greeting = async (connection: Connection) => {
       const info = parseInfo(await connection.call(['INFO', 'replication'], { timeoutMs: answerMs, signal }));
       if (countsFollowers(info))
         throw archiveErrors.noReplica({ server: primary.subject, replicas: group.candidates.length - 1 });
       sourceOffset = positionIn(info)?.offset ?? null;
       return greet(info);
-    }).catch((error: unknown) => {
+    };
+    // No snapshot of this connection is kept.
+    return attach(sources, target, signal, greeting, followsPrimary).catch((error: unknown) => {
       throw withWayOn(error, target);
     });
+  };
   const first = await open(async (info) => {
     const position = positionIn(info);
     // The first replica makes the server write a snapshot. A shard may stay empty, and must not hold up the others.

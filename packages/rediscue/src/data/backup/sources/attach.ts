@@ -34,12 +34,13 @@ export async function attach(
   target: Target,
   signal: AbortSignal,
   greeting: (connection: Connection) => Promise<Greeting> | Greeting = () => ({ snapshotOnly: true }),
+  checkReplica = holdsSameData,
 ): Promise<AttachedSource> {
   let failure: unknown;
   for (const candidate of group.candidates) {
     let connection: Connection | undefined;
     try {
-      connection = await openSource(candidate, group, target, signal);
+      connection = await openSource(candidate, group, target, signal, checkReplica);
       const { isContinued = false, ...options } = await greeting(connection);
       const spare = { isSpare: isSpare(candidate, group) };
       const objection = isContinued ? null : await objectionToSync(candidate, target, signal, spare);
@@ -65,6 +66,7 @@ export async function openSource(
   group: SourceGroup,
   target: Target,
   signal: AbortSignal,
+  checkReplica = holdsSameData,
 ): Promise<Connection> {
   if (!isSpare(candidate, group)) return (await openServer(candidate.endpoint, target, signal)).connection;
   const { connection } = await openServer(candidate.endpoint, target, signal, replicaMs);
@@ -72,7 +74,7 @@ export async function openSource(
   const primary = group.candidates.find(({ role }) => role === 'primary');
   const readOriginal = async () => primary && readInfo(primary.endpoint, target, signal);
   try {
-    const answer = await holdsSameData(ask, { replicationId: group.replicationId, readInfo: readOriginal }, signal);
+    const answer = await checkReplica(ask, { replicationId: group.replicationId, readInfo: readOriginal }, signal);
     if (answer.is !== 'yes') throw new Error(answer.why);
     return connection;
   } catch (error) {

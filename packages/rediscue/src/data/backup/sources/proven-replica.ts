@@ -36,6 +36,12 @@ export async function holdsSameData(ask: Ask, primary: Original, signal: AbortSi
   return differing <= changedKeys ? yes : no('it has other keys than the primary');
 }
 
+/** Whether a replica gets its primary's writes. It passes them on unchanged, whatever it does to its own keys. */
+export async function followsPrimary(ask: Ask, primary: Original, signal: AbortSignal): Promise<Answer> {
+  const both = await readBoth(ask, primary, signal);
+  return 'is' in both ? both : yes;
+}
+
 /** Whether a replica has as many keys as its primary now, whatever it may do later. `why` follows its name. */
 export async function holdsAllKeys(ask: Ask, primary: Original, signal: AbortSignal): Promise<Answer> {
   const both = await readBoth(ask, primary, signal);
@@ -76,7 +82,7 @@ async function readBoth(ask: Ask, { replicationId, readInfo }: Original, signal:
   return { info, original, changedKeys: ((infoNumber(info, 'slave_repl_offset') ?? written) - written) / keyBytes };
 }
 
-/** A replica leaves eviction to its primary, unless it is told otherwise. */
+/** A replica leaves eviction to its primary, unless it is configured otherwise. */
 async function mayEvict(info: Info, ask: Ask): Promise<boolean> {
   if (!isAbove(infoNumber(info, 'maxmemory'), 0) || info.get('maxmemory_policy') === 'noeviction') return false;
   const name = 'replica-ignore-maxmemory';
