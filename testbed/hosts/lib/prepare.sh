@@ -16,8 +16,7 @@ fetch_systemd() {
   # --foreign only unpacks. polkitd is left out, because it fails to configure.
   DEBOOTSTRAP_DIR=$folder/nspawn/usr/share/debootstrap "$folder/nspawn/usr/sbin/debootstrap" \
     --foreign --variant=minbase \
-    --include=systemd,systemd-sysv,dbus,sudo,redis-server,procps,iproute2,libstdc++6,ca-certificates,jq,git \
-    bookworm "$root"
+    --include=systemd,systemd-sysv,dbus,sudo,redis-server,procps,iproute2,libstdc++6,ca-certificates,jq bookworm "$root"
 }
 
 # Debian's own packages of Valkey, for the cases that install them.

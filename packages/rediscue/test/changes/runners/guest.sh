@@ -3,6 +3,7 @@
 set -eu
 mv /home/dev/files /opt/changes
 chmod 755 /opt/changes
+ln -s /opt/changes/git /usr/local/bin/git
 systemctl disable --quiet --now redis-server
 if command -v docker; then docker network create shop; fi >/dev/null
 # /tmp is in memory here, which is no place for a server's data.

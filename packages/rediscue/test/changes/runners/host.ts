@@ -37,6 +37,8 @@ export async function runOnHosts(runner: Runner, work: Work): Promise<void> {
   const count = Math.min(work.jobs, Math.ceil(work.trials.length / 2));
   const shares = [...Map.groupBy(work.trials, (_, index) => index % count)];
   await packChecker(world);
+  // The host has its libraries.
+  cpSync(realpathSync(world.run('which', ['git']).trim()), join(world.folder, 'git'));
   const servers = new Map(
     [...new Set(work.trials.map(({ binary }) => binary))].map((binary, index) => [
       binary,
