@@ -2,7 +2,7 @@
  * Finds many phrases in one pass over a text. In a phrase, `#` is a number, and one `*` may stand for up to 200
  * characters of the same line. Letter case counts only in words that are all capitals: `MOVED` isn't in "removed".
  * A phrase begins with four plain characters. So no phrase can backtrack badly, and a line without any costs one table
- * lookup for each character.
+ * lookup for each character. Phrases that begin alike, as many do with "redis", are compared together in a tree.
  */
 
 export interface FoundPhrase<T> {
@@ -16,6 +16,8 @@ export interface FoundPhrase<T> {
 interface Phrase<T> {
   phrase: string;
   value: T;
+  /** Its place among all phrases. */
+  rank: number;
   /** Compiled when the beginning is first seen: compiling all would double the time of a short run. */
   pattern?: RegExp;
 }
@@ -32,15 +34,35 @@ function keyOf(text: string): number {
   return key;
 }
 
-const special = new Set([..."*#'"].map((character) => character.charCodeAt(0)));
+/** The phrases whose plain beginning ends here, and the longer ones by their next character. */
+interface Branch<T> {
+  phrases: Phrase<T>[];
+  next: Map<number, Branch<T>>;
+}
 
-/** Whether the text has the phrase's plain beginning at this offset. */
-function beginsWith(text: string, at: number, phrase: string): boolean {
-  for (let index = 0; index < phrase.length; index += 1) {
-    const code = phrase.charCodeAt(index);
-    if ((text.charCodeAt(at + index) | lowerCaseBit) !== (code | lowerCaseBit)) return special.has(code);
+const newBranch = <T>(): Branch<T> => ({ phrases: [], next: new Map() });
+
+function addPhrase<T>(root: Branch<T>, each: Phrase<T>): void {
+  const [plain = ''] = each.phrase.split(/[*#']/, 1);
+  let branch = root;
+  for (let at = 0; at < plain.length; at += 1) {
+    const code = plain.charCodeAt(at) | lowerCaseBit;
+    const next = branch.next.get(code) ?? newBranch();
+    branch.next.set(code, next);
+    branch = next;
   }
-  return true;
+  branch.phrases.push(each);
+}
+
+/** The phrases whose plain beginning the text has at this offset, in their order. */
+function phrasesAt<T>(root: Branch<T>, text: string, from: number): Phrase<T>[] {
+  const found: Phrase<T>[] = [];
+  let branch: Branch<T> | undefined = root;
+  for (let at = from; branch !== undefined; at += 1) {
+    if (branch.phrases.length > 0) found.push(...branch.phrases);
+    branch = branch.next.get(text.charCodeAt(at) | lowerCaseBit);
+  }
+  return found.length > 1 ? found.sort((one, other) => one.rank - other.rank) : found;
 }
 
 function compile(phrase: string): RegExp {
@@ -58,13 +80,10 @@ function compile(phrase: string): RegExp {
 /** A function that returns the first place of each phrase in a text, in the order of the text. */
 export function phraseFinder<T>(phrases: Iterable<readonly [string, T]>): (text: string) => FoundPhrase<T>[] {
   const isKey = new Uint8Array(0x10000);
-  const byKey = new Map<number, Phrase<T>[]>();
-  for (const [phrase, value] of phrases) {
-    const key = keyOf(phrase);
-    isKey[key] = 1;
-    const others = byKey.get(key);
-    if (others === undefined) byKey.set(key, [{ phrase, value }]);
-    else others.push({ phrase, value });
+  const root = newBranch<T>();
+  for (const [rank, [phrase, value]] of [...phrases].entries()) {
+    isKey[keyOf(phrase)] = 1;
+    addPhrase(root, { phrase, value, rank });
   }
   return (text) => {
     const found: FoundPhrase<T>[] = [];
@@ -74,8 +93,8 @@ export function phraseFinder<T>(phrases: Iterable<readonly [string, T]>): (text:
       key = nextKey(key, text.charCodeAt(end));
       if (isKey[key] === 0) continue;
       const at = end + 1 - keyLength;
-      for (const each of byKey.get(key) ?? []) {
-        if (at < 0 || !beginsWith(text, at, each.phrase) || done.includes(each)) continue;
+      for (const each of phrasesAt(root, text, at)) {
+        if (at < 0 || done.includes(each)) continue;
         each.pattern ??= compile(each.phrase);
         each.pattern.lastIndex = at;
         const match = each.pattern.exec(text);

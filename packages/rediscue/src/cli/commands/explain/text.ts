@@ -4,6 +4,7 @@ import { painter } from '../../../common/text/paint.ts';
 import { version } from '../../../common/version.ts';
 import type { ExplainedError, Explanation } from '../../../diagnose/sources/error-text/contract.ts';
 import { aboutOtherService, checkFor, codesOf } from '../../../diagnose/sources/error-text/index.ts';
+import { maxLineBytes } from '../../../redis/errors/read/long-lines.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
 import type { Terminal } from '../../command.ts';
 
@@ -19,6 +20,14 @@ const printed = (lines: readonly string[], terminal: Terminal): string => `${sho
 
 /** The error that matters most, and a line for each of the next ones. With `isWhole`, all of them in full. */
 export function explanationText(explanation: Explanation, isWhole: boolean, terminal: Terminal): string {
+  const { cutLines } = explanation;
+  const text = errorsText(explanation, isWhole, terminal);
+  if (cutLines === 0) return text;
+  const which = cutLines === 1 ? 'one very long line' : `${number(cutLines)} very long lines`;
+  return `${text}\n  Only the first ${maxLineBytes / 2 ** 20} MiB of ${which} were read.\n`;
+}
+
+function errorsText(explanation: Explanation, isWhole: boolean, terminal: Terminal): string {
   const { errors, lines, unknown } = explanation;
   const [first] = errors;
   if (first === undefined) return printed(notUnderstood(explanation, terminal), terminal);

@@ -35,6 +35,7 @@ export const Explanation = z.object({
   lines: z.int(),
   errors: z.array(ExplainedError).describe('What matters most comes first. Empty if nothing was understood.'),
   leftOut: z.int().describe('Errors that were dropped, because the log has too many different ones.'),
+  cutLines: z.int().describe('Lines of which only the first 32 MiB were read.'),
   unknown: z.array(z.string()).describe('A few lines that were not understood, without secrets.'),
 });
 export type Explanation = z.infer<typeof Explanation>;

@@ -9,7 +9,7 @@ import type { ExplainedError, Explanation } from './contract.ts';
 const pastedLines = 60;
 
 /** Explains the errors in a text, the most important first. Pure. */
-export function explainErrors({ lines, matches, leftOut, unknown }: LogErrors): Explanation {
+export function explainErrors({ lines, matches, leftOut, cutLines = 0, unknown }: LogErrors): Explanation {
   const counted = matches.filter(({ row, service }) => {
     if (service === 'redis') return true;
     return row.origin !== 'app' && (row.level !== 'vague' || lines <= pastedLines);
@@ -24,7 +24,14 @@ export function explainErrors({ lines, matches, leftOut, unknown }: LogErrors): 
       first.line = Math.min(first.line ?? 0, error.line ?? 0) || null;
     }
   }
-  return { schema: 1, lines, errors: [...merged.values()], leftOut, unknown: unknown.map(withoutRandomWords) };
+  return {
+    schema: 1,
+    lines,
+    errors: [...merged.values()],
+    leftOut,
+    cutLines,
+    unknown: unknown.map(withoutRandomWords),
+  };
 }
 
 /** Lower comes first: Redis before others, open before over, failures before warnings, reasons before wrappers. */

@@ -19,6 +19,7 @@ import { InfoCounters, isCounter } from './info-counters.ts';
 import { Interval, type Steady } from './interval.ts';
 import { LastUnknown, type UnknownError } from './last-unknown.ts';
 import { overlap } from './lines.ts';
+import { cutLongLines } from './long-lines.ts';
 import { LogOrder } from './order.ts';
 import { withoutRandomWords } from './random-words.ts';
 import type { Recovery } from './recovery.ts';
@@ -88,6 +89,8 @@ export interface LogErrors {
   matches: ErrorMatch[];
   /** How many entries with errors were dropped, because too many different ones came after them. */
   leftOut: number;
+  /** How many lines of a stream were too long to be read to their end. */
+  cutLines?: number;
   /** A few entries that fit no row, without secrets: errors about Redis, or else any errors, or else the first ones. */
   unknown: string[];
   lastUnknown: UnknownError | null;
@@ -443,7 +446,11 @@ export function readErrors(text: string, options?: ReadOptions): LogErrors {
 export async function readErrorStream(bytes: AsyncIterable<Buffer>, options?: ReadOptions): Promise<LogErrors> {
   const reader = new ErrorReader(options);
   const decoder = new TextDecoder();
-  for await (const piece of withoutMark(bytes)) reader.write(decoder.decode(piece, { stream: true }));
+  let cutLines = 0;
+  const pieces = cutLongLines(withoutMark(bytes), () => {
+    cutLines += 1;
+  });
+  for await (const piece of pieces) reader.write(decoder.decode(piece, { stream: true }));
   reader.write(decoder.decode());
-  return reader.end();
+  return { ...reader.end(), cutLines };
 }

@@ -284,6 +284,23 @@ describe('any size and any bytes', () => {
       ]);
   });
 
+  test('of a huge line only the beginning is read, and the lines after it are read as usual', async () => {
+    const filler = Buffer.alloc(2 ** 20, 'redis://a:');
+    const pieces = [
+      Buffer.from('starting\nNOAUTH Authentication required. '),
+      ...Array<Buffer>(200).fill(filler),
+      Buffer.from(` LOADING Redis is loading the dataset in memory\r\n${refused}\n`),
+    ];
+    expect(await readErrorStream(Readable.from(pieces))).toMatchObject({
+      lines: 3,
+      cutLines: 1,
+      matches: [
+        { row: { id: 'reply/noauth' }, line: 2 },
+        { text: refused, line: 3 },
+      ],
+    });
+  });
+
   test('among many different errors, a rare one of Redis is kept', () => {
     const many = Array.from({ length: 300 }, (_, index) => `connect ECONNREFUSED 10.0.${index % 250}.1:6379`);
     const { matches, leftOut } = readErrors(lines('NOAUTH Authentication required.', ...many));
