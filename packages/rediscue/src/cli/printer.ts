@@ -11,6 +11,7 @@ import { launcherToType } from '../common/os/launcher.ts';
 import { mayHavePassword, withoutPassword } from '../common/secrets/without-password.ts';
 import { quoted } from '../common/text/quoted.ts';
 import type { Call, Command, Outcome, Terminal, World } from './command.ts';
+import { escapeControls, hasControls } from './control-characters.ts';
 import { shapeOf } from './shape.ts';
 import { withOwnSudo, withSudoCall } from './sudo.ts';
 import { withLauncher } from './with-launcher.ts';
@@ -26,11 +27,16 @@ interface Named {
   lacksPassword: boolean;
 }
 
-/** Everything that a call prints goes through here, so that each command in it means the Redis of that call. */
+/**
+ * Everything that a call prints goes through here, so that each command in it means the Redis of that call,
+ * and no name controls the terminal.
+ */
 export class Printer {
   #named: Named;
   /** What stdout has. `data`: files, logs, and formats whose commands were complete before they were written. */
   #format: 'text' | 'json' | 'data';
+  /** The paths of this call that have control characters. */
+  #oddPaths: string[] = [];
   readonly #world: World;
   readonly #argv: readonly string[];
 
@@ -48,6 +54,7 @@ export class Printer {
   async begin(command: Command, call: Call, world: World): Promise<World> {
     const text = (name: string) => (typeof call.options[name] === 'string' ? call.options[name] : null);
     const project = text('project');
+    this.#oddPaths = oddPathsOf(command, call, world.folder);
     const isOtherFormat = this.#format === 'text' && (text('format') ?? 'text') !== 'text' && text('output') === null;
     if (command.printsData || isOtherFormat) this.#format = 'data';
     this.#named.redis = {
@@ -58,6 +65,7 @@ export class Printer {
     };
     const typed = await typedTarget(command, call, resolve(world.folder, project ?? '.'));
     if (typed !== null) this.#named = await withTarget(this.#named.redis, typed, world.environment);
+    const { choose } = world;
     return {
       ...world,
       aboutTarget: (target) => {
@@ -80,9 +88,11 @@ export class Printer {
         this.#named = { redis: { ...redis, target, ...(redis.target === null && { database }) }, lacksPassword };
       },
       redis: () => this.#named.redis,
-      print: (printed) => world.print(this.#stdout(printed)),
-      note: (note) => world.note(this.#text(note, world.stderr)),
-      ask: (question, options) => world.ask(this.#text(question, world.stderr), options),
+      print: (printed) => world.print(this.#escapeStdout(this.#stdout(printed))),
+      note: (note) => world.note(this.#stderr(note)),
+      ask: (question, options) => world.ask(this.#stderr(question), options),
+      progress: (line, options) => world.progress(() => this.#escape(line(), world.stderr), options),
+      ...(choose && { choose: (question, count) => choose(this.#escape(question, world.stderr), count) }),
     };
   }
 
@@ -98,7 +108,23 @@ export class Printer {
   }
 
   end({ status, stdout, stderr = '' }: Outcome): Outcome & { stderr: string } {
-    return { status, stdout: this.#stdout(stdout), stderr: this.#text(stderr, this.#world.stderr) };
+    return { status, stdout: this.#escapeStdout(this.#stdout(stdout)), stderr: this.#stderr(stderr) };
+  }
+
+  #stderr(text: string): string {
+    return this.#escape(this.#text(text, this.#world.stderr), this.#world.stderr);
+  }
+
+  /** The log of a CI job, or a pager, also ends on a terminal. */
+  #escape(text: string, { isTerminal }: Terminal): string {
+    return isTerminal || this.#oddPaths.length > 0 ? escapeControls(text, this.#oddPaths) : text;
+  }
+
+  /** Programs get data unchanged. JSON has its own escapes, so each line break in it is ours. */
+  #escapeStdout(text: string): string {
+    const { stdout } = this.#world;
+    if (this.#format !== 'text' && !stdout.isTerminal) return text;
+    return this.#format === 'json' ? escapeControls(text, []) : this.#escape(text, stdout);
   }
 
   /** Programs get the same output however we were started. */
@@ -128,6 +154,13 @@ export class Printer {
       }
     });
   }
+}
+
+/** Any value that was typed may be a path, except a pasted error with its ordinary line breaks. */
+function oddPathsOf(command: Command, call: Call, folder: string): string[] {
+  const takesText = command.arguments.some(({ isText }) => isText);
+  const typed = [...Object.values(call.options).flat(), ...(takesText ? [] : call.arguments)];
+  return [folder, ...typed].filter((value) => typeof value === 'string').filter(hasControls);
 }
 
 /** The one Redis that a call names. Of several, a report names the right one in each of its commands. */

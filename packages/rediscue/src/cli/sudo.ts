@@ -1,5 +1,5 @@
 import { againWithSudo } from '../common/os/root.ts';
-import { quoted } from '../common/text/quoted.ts';
+import { pastable } from '../common/text/quoted.ts';
 import type { World } from './command.ts';
 
 const sentence = new RegExp(`(${againWithSudo.slice(0, -1).replaceAll(' ', '\\s+')})\\.+(?=\\S*$)`, 'm');
@@ -10,7 +10,7 @@ const ofSsh = /^REDISCUE_(?:BIN|SHELL|SUDO|ARGUMENTS)$/;
 /** Adds the call itself to the advice to repeat it with sudo, unless it may have a password. */
 export function withSudoCall(text: string, argv: readonly string[]): string {
   if (argv.length === 0 || argv.some((word) => /[@?]|(pass|secret|token).*=/i.test(word))) return text;
-  return text.replace(sentence, (_, words: string) => `${words}:\n    sudo rediscue ${argv.map(quoted).join(' ')}`);
+  return text.replace(sentence, (_, words: string) => `${words}:\n    sudo rediscue ${argv.map(pastable).join(' ')}`);
 }
 
 /** sudo drops the variables that name a Redis, and finds only programs in the system's folders: not those of nvm. */

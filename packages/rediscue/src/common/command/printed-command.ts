@@ -1,5 +1,5 @@
 import { commandShapes } from '../generated/command-shapes.ts';
-import { quoted } from '../text/quoted.ts';
+import { pastable, quoted } from '../text/quoted.ts';
 import type { CommandShape } from './command-shape.ts';
 
 /** Servers that a call has found by itself, and what a command needs to get into them too. */
@@ -81,7 +81,7 @@ export function commandFor(line: string, redis: WhichRedis): string {
       if (redis.namespace !== null && !has('--namespace')) added.push('--namespace', quoted(redis.namespace));
     }
   }
-  if (redis.project !== null && shape.project && !has('--project')) added.push('--project', quoted(redis.project));
+  if (redis.project !== null && shape.project && !has('--project')) added.push('--project', pastable(redis.project));
   return [redis.program, name, ...(shape.runsProgram ? [...added, ...given] : [...given, ...added])].join(' ') + rest;
 }
 
@@ -89,7 +89,7 @@ const withoutDatabase0 = (url: string): string => url.replace(/\/0$/, '');
 
 function confFor(typed: string, { found }: WhichRedis): string | undefined {
   const own = found?.confs.find(({ url }) => quoted(withoutDatabase0(url)) === withoutDatabase0(typed));
-  return own && quoted(own.conf);
+  return own && pastable(own.conf);
 }
 
 /** Commands that connect need sudo again. Those about a project's files don't. */

@@ -88,6 +88,8 @@ function whyNot(endpoint: Endpoint, target: Target, context: ProbeContext): stri
       `${tls.reason ?? tls.verifyError ?? (tls.nameMismatch ? 'the certificate is for another name' : tls.state)}`
     );
   const speak = stage('speak');
+  if (speak?.state === 'dribble') return 'it sends a reply that never ends, so it is probably not Redis';
+  if (speak?.state === 'closed' || speak?.state === 'reset') return 'it closes the connection without an answer';
   if (speak !== undefined && speak.state !== 'resp')
     return speak.state === 'other' ? 'no Redis speaks there' : 'it does not answer';
   const withheld = withheldBecause(endpoint, target);
