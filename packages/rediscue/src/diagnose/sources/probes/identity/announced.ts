@@ -6,8 +6,8 @@ import { type Endpoint, endpointAt, endpointOfSocket, type Target } from '../../
 import { hasPassword } from '../wire/entitled.ts';
 import type { Ask } from './ask.ts';
 import { programsAt } from './listening-program.ts';
-import { isForwardedAlike, locateServer, type Whereabouts } from './local.ts';
-import { farTunnel, isRemembered, rememberTunnel, tunnelAt } from './tunnels.ts';
+import { isForwardedAlike, locateServer } from './local.ts';
+import { farTunnel, isRemembered, rememberTunnel, rememberUnknownTunnel, tunnelAt } from './tunnels.ts';
 
 const isAnnouncedLoopback = ({ announcedBy, via, host, port }: Endpoint, { fact }: Target): boolean =>
   announcedBy !== undefined &&
@@ -47,9 +47,7 @@ export async function whyFarAddress(endpoint: Endpoint, target: Target, ask: Ask
 /** Any program can be a tunnel, so a password needs evidence that the announcing server is on this machine. */
 async function whyUnproven(endpoint: Endpoint, entries: Endpoint[], target: Target, ask: Ask): Promise<string | null> {
   if (!hasPassword(target)) return null;
-  const servers = announcersOf(endpoint, entries);
-  for (const server of servers) if (await isLocal(server, ask)) return null;
-  for (const server of servers) if (await isForwardedAlike(server, endpoint)) return null;
+  for (const server of announcersOf(endpoint, entries)) if (await sharesLoopback(server, endpoint, ask)) return null;
   return (
     `nothing shows that ${endpoint.announcedBy}, which announces it, runs on this machine, so it got no password. ` +
     `Run this on that server's machine, or forward port ${endpoint.port} in the same tunnel`
@@ -66,14 +64,22 @@ function announcersOf({ announcedBy = '' }: Endpoint, entries: Endpoint[]): Endp
     : [{ ...endpointAt(address.host, address.port), announcedBy }];
 }
 
-/** By subject. A server that has stopped is where it last was. */
-const lastSeen = new Map<string, Whereabouts>();
+/** Whether a server was local when it last answered, by its subject. Also by the subjects of it and an address. */
+const wasLocal = new Map<string, boolean>();
 
-async function isLocal(server: Endpoint, ask: Ask): Promise<boolean> {
+/** Whether `announced` means the same here as on `server`. While that can't be asked, its last answer counts. */
+async function sharesLoopback(server: Endpoint, announced: Endpoint, ask: Ask): Promise<boolean> {
+  const pair = `${server.subject} ${announced.subject}`;
   const now = await whereaboutsOf(server, ask);
-  if (now !== 'silent') lastSeen.set(server.subject, now);
-  // The replicas of a primary that died before this command began have to stay within reach.
-  return (lastSeen.get(server.subject) ?? (isOwnMachine(server.host) ? 'here' : 'unproven')) === 'here';
+  if (now === 'down' || now === 'silent') {
+    // The replicas of a primary that died before this command began have to stay within reach.
+    const known = wasLocal.get(pair) ?? wasLocal.get(server.subject);
+    return known ?? (now === 'down' ? isOwnMachine(server.host) : isForwardedAlike(server, announced));
+  }
+  const shares = now === 'here' || (await isForwardedAlike(server, announced));
+  wasLocal.set(server.subject, now === 'here').set(pair, shares);
+  if (!shares && isOwnMachine(server.host)) rememberUnknownTunnel(server);
+  return shares;
 }
 
 /** For callers that keep what a server announces, and open it later. */

@@ -52,13 +52,13 @@ function showsOurSocket({ replies: [reply = null], ownAddress, remoteHost }: Ans
   return staysHere && seen.port === own.port && plainAddress(seen.host) === host;
 }
 
-/** `silent`: nothing listens there, so nothing shows where it ran. */
-export type Whereabouts = 'here' | 'silent' | 'unproven';
+/** `down`: nothing listens there. `silent`: it can't be asked. `unproven`: it answers, and may be anywhere. */
+export type Whereabouts = 'here' | 'down' | 'silent' | 'unproven';
 
 export async function locateServer(server: Endpoint, ask: Ask): Promise<Whereabouts> {
   if (await isHeldByServer(server)) return 'here';
   const info = await ask(server, ['INFO']);
-  if (info.replies.length === 0) return info.isRefused ? 'silent' : 'unproven';
+  if (info.replies.length === 0) return info.isRefused ? 'down' : 'silent';
   if (await showsOwnProcess(info)) return 'here';
   return showsOurSocket(await ask(server, ['CLIENT', 'INFO'])) ? 'here' : 'unproven';
 }

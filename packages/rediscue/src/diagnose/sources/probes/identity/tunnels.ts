@@ -39,6 +39,11 @@ export function rememberTunnel({ subject }: Endpoint, tunnel: Tunnel | null): vo
   if (tunnel !== null && isTunnel(tunnel.program)) remembered.set(subject, tunnel);
 }
 
+/** For an address whose server isn't shown to be local. The agent then knows that after its own restart, too. */
+export function rememberUnknownTunnel({ subject }: Endpoint): void {
+  remembered.set(subject, { program: 'an unknown program', destination: subject });
+}
+
 /**
  * The tunnel that leads `entry` to another machine: the one `seen`, or the last one, until a server of this machine
  * answers there. `askInfo` gives null if no server answers.
