@@ -38,7 +38,7 @@ export function watchReach(stage: Stage, outcome: Outcome): (line: string) => vo
   const own = [...readdirSync(folder).filter(isOfChecker), 'killed.resp'];
   for (const file of ['.gitignore', '.dockerignore']) appendFileSync(join(folder, file), `\n${own.join('\n')}\n`);
   appendFileSync(join(folder, 'Dockerfile'), 'FROM scratch\nCOPY . .\n');
-  git(folder, 'init', '--quiet');
+  git(folder, 'init', '--quiet', '--template=');
   const passwords = [stage.password, stage.options.password].filter((each) => each !== null);
   const hasSecret = (file: string) => {
     const text = existsSync(join(folder, file)) ? readFileSync(join(folder, file), 'latin1') : '';

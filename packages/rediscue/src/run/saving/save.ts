@@ -198,6 +198,9 @@ async function edit(at: RunServer, names: string[], noted: NotedStart): Promise<
   );
   const allowed = open.filter((name) => !(noted.isPublic && isSecretSetting(name)));
   const lines = new Map(allowed.map((name) => [mainName(name), linesSaying(name, start.values.get(name), isBefore7)]));
+  // Only a later line takes back what an included file says.
+  const isIncluded = linesFor(start, 'replicaof').some(({ place }) => place.file !== start.file);
+  if (lines.get('replicaof')?.length === 0 && isIncluded && !isBefore7) lines.set('replicaof', ['replicaof no one']);
   await editLines(start.file, lines).catch((error: Error) => {
     throw runErrors.notWritten({ file: start.file, why: error.message });
   });

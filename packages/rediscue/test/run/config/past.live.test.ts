@@ -59,9 +59,21 @@ test.each(places)('with a user in %s, no advice has CONFIG REWRITE', async (_, p
   expect(text).not.toContain('CONFIG REWRITE');
 });
 
-test.each(places)('a failover stops for a role in %s, unless it is temporary', async (_, place, named) => {
+test('a failover overrules the role in an included file, and its undo gives it back', async () => {
   const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
-  const replica = await startServer(world, place(`replicaof 127.0.0.1 ${primary.port}`));
+  const replica = await startServer(world, including(`replicaof 127.0.0.1 ${primary.port}`));
+  await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  const rediscue = commandsFor(primary);
+  expect(await rediscue('run promote-replica --yes')).toEqual(says(0, 'Done'));
+  expect(await afterRestart(replica, 'replicaof')).toBe('');
+  await expect.poll(async () => String(await replica.call('INFO')), { timeout: 30_000 }).toContain('state=online');
+  expect(await rediscue('undo --yes')).toMatchObject({ status: 0 });
+  expect(await afterRestart(replica, 'replicaof')).toBe(`127.0.0.1 ${primary.port}`);
+});
+
+test('a failover stops for a role in an argument, unless it is temporary', async () => {
+  const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
+  const replica = await startServer(world, asArgument(`replicaof 127.0.0.1 ${primary.port}`));
   await expect.poll(async () => String(await primary.call('INFO')), { timeout: 30_000 }).toContain('state=online');
   const rediscue = commandsFor(primary);
   // Saving something else must not hide where the role comes from.
@@ -69,7 +81,7 @@ test.each(places)('a failover stops for a role in %s, unless it is temporary', a
   const refused = await rediscue('run promote-replica --yes');
   expect(refused).toEqual(says(3, 'would copy each other'));
   expect(String(await replica.call('ROLE'))).toMatch(/^slave/);
-  expect(await rediscue(`${/run promote-replica --set.*=yes/.exec(refused.text)} --yes`)).toEqual(says(1, named));
+  expect(await rediscue(`${/run promote-replica --set.*=yes/.exec(refused.text)} --yes`)).toEqual(says(1, '`--'));
   expect(String(await replica.call('ROLE'))).toMatch(/^master/);
 });
 

@@ -9,6 +9,7 @@ import { runErrors } from '../../contract/errors.ts';
 import { runsOf } from '../../journal/records.ts';
 import type { Situation } from '../../plan/runbook.ts';
 import { argumentsOf } from '../../saving/arguments.ts';
+import { canEdit } from '../../saving/edit-lines.ts';
 import { roleFileOf } from '../../saving/mounted-role.ts';
 import { runningStartOf } from '../../saving/running-start.ts';
 
@@ -26,7 +27,8 @@ async function findPin(at: EndpointView, name: string, { project, tools }: Situa
   const start = await runningStartOf(await tools.server(name), []);
   if (argumentsOf(start, runsOf(project)).replicaof?.isSure) return 'its start command';
   const line = includedLine(start, 'replicaof');
-  return line && placeText(line.place);
+  const isOverruled = canEdit(start.file, start.info) && Number.parseInt(start.info('redis_version') ?? '', 10) >= 7;
+  return line === null || isOverruled ? null : placeText(line.place);
 }
 
 /**

@@ -14,7 +14,7 @@ import type { EngineClient } from '../../runners/containers/engine-client.ts';
 import { hasRoleOption } from '../../runners/containers/without-options.ts';
 
 const logLines = 50;
-const waiver = 'If you can lose its keys, add --set accept-data-loss=yes';
+const waiver = 'As a replica, it loses its keys and refuses writes. To accept that, add --set accept-data-loss=yes';
 
 interface Start {
   container: Container;
