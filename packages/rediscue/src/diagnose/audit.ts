@@ -27,6 +27,8 @@ export interface Audited {
   project: string;
   /** How many findings a baseline or a comment accepts. */
   accepted: number;
+  /** Files that were asked for can't be read, so the report doesn't pass them. */
+  hasUnread: boolean;
   /** The report after files have changed. */
   again(): Promise<Report>;
 }
@@ -46,7 +48,7 @@ export async function auditProject(request: AuditRequest, context: Context): Pro
   const isAsked = ({ where }: Finding) => (where[0] === undefined || !isIgnored(where[0].file)) && isIn(only, where);
   const isAccepted = suppressedBy((file) => textOf(join(project, file)));
   const auditNow = async () => {
-    const { report, keepingApart } = await audit(project, context.environment);
+    const { report, keepingApart, unread } = await audit(project, context.environment);
     const asked = withoutFindings(report, (finding) => !isAsked(finding));
     const open = withoutFindings(asked, isAccepted);
     const accepted = acceptedBy(open.findings);
@@ -55,31 +57,37 @@ export async function auditProject(request: AuditRequest, context: Context): Pro
     // A root cause must neither name nor change what was accepted, and must not hide what is new.
     const isMixed = report.rootCauses.some((root) => root.also && findingsIn(root).some(({ key }) => leftOut.has(key)));
     const whole = isMixed ? keepingApart(leftOut) : report;
-    return { asked, open, remaining: withoutFindings(whole, ({ key }) => leftOut.has(key)) };
+    const hasUnread = unread.some((file) => !isIgnored(file) && isIn(only, [{ file }]));
+    return { asked, open, hasUnread, remaining: withoutFindings(whole, ({ key }) => leftOut.has(key)) };
   };
-  const { asked, open, remaining } = await auditNow();
+  const { asked, open, hasUnread, remaining } = await auditNow();
   if (request.writeBaseline !== undefined) await writeBaseline(resolve(context.folder, request.writeBaseline), open);
   const accepted = asked.findings.length - remaining.findings.length;
-  return { report: remaining, project, accepted, again: async () => (await auditNow()).remaining };
+  return { report: remaining, project, accepted, hasUnread, again: async () => (await auditNow()).remaining };
 }
 
 /** Judges the files of a project alone: nothing is contacted. Throws when the folder cannot be read. */
 export async function audit(
   project: string,
   environment: Readonly<Record<string, string | undefined>>,
-): Promise<{ report: Report; facts: Facts; keepingApart(keys: ReadonlySet<string>): Report }> {
+): Promise<{ report: Report; facts: Facts; unread: string[]; keepingApart(keys: ReadonlySet<string>): Report }> {
   const started = performance.now();
-  const [{ factsOfFiles, filesIn, withLeftOut }, { verdictOn }] = await Promise.all([
+  const [{ factsOfModel, filesIn, projectModel, readersFor, withLeftOut }, { verdictOn }] = await Promise.all([
     import('./targets/project/model.ts'),
     import('./verdict.ts'),
   ]);
   const files = filesIn(project, { environment });
-  const facts = await factsOfFiles(files);
+  const model = projectModel(files, await readersFor(files.paths));
+  const facts = factsOfModel(model, files);
+  const unread = [
+    ...model.problems.flatMap(({ place, isLeftOut, isRead }) => (isLeftOut && !isRead ? place.file : [])),
+    ...files.unread,
+  ];
   facts.notChecked = withLeftOut(facts.notChecked, files);
   facts.isCutShort ||= files.leftOut.length > 0;
   const keepingApart = (keys?: ReadonlySet<string>) =>
     verdictOn(facts, performance.now() - started, (file) => files.bytes(file), keys);
-  return { report: keepingApart(), facts, keepingApart };
+  return { report: keepingApart(), facts, unread, keepingApart };
 }
 
 /** Whether a finding is about one of the paths that were given; null: all of the project. */

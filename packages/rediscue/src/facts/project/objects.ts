@@ -55,6 +55,8 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     /** Its words say that it is for development, a test or an example. */
     isObvious: z.boolean(),
   }),
+  /** A path with our secrets or data that this Dockerfile copies. `rule`: the line that its ignore file lacks. */
+  objectOf('private-in-build', { holds: z.string(), ignoreFile: z.string(), rule: z.string() }),
   /** A script that starts a server, and does what a cause looks for. */
   objectOf('start-script', {
     /** File with a password in it that the script prints. */

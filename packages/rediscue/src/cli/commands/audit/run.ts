@@ -8,7 +8,7 @@ import type { options as known } from './options.ts';
 export async function runAudit(call: Call<typeof known>, world: World): Promise<Outcome> {
   formatOf(call.options);
   const { baseline, 'write-baseline': writeBaseline } = call.options;
-  const { report, project, accepted, again } = await auditProject(
+  const { report, project, accepted, hasUnread, again } = await auditProject(
     { paths: call.arguments, baseline, writeBaseline },
     world,
   );
@@ -17,6 +17,8 @@ export async function runAudit(call: Call<typeof known>, world: World): Promise<
   if (writeBaseline !== undefined) notes.push(`Baseline saved in ${writeBaseline}`);
   if (accepted > 0) notes.push(`${plural(accepted, 'finding')} left out: accepted in a baseline or a comment`);
   const { manual } = await import('../../../diagnose/verdict.ts');
-  if (!options.fix) return showReport(report, options, world, manual, notes);
-  return fixAndShow({ report, project, again }, options, world, manual);
+  const outcome = await (options.fix
+    ? fixAndShow({ report, project, again }, options, world, manual)
+    : showReport(report, options, world, manual, notes));
+  return hasUnread && outcome.status === 0 && options['fail-on'] !== 'never' ? { ...outcome, status: 3 } : outcome;
 }

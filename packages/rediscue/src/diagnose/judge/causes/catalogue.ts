@@ -739,6 +739,7 @@ const rows = {
   'security/open-to-the-world': { severity: 'error', urgency: 'standing-risk', effect: 'exposed', failsProbe: false },
   'security/weak-password': { severity: 'error', urgency: 'standing-risk', effect: 'exposed', failsProbe: false },
   'security/secret-in-plain-sight': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed' },
+  'security/secret-in-image': { severity: 'error', urgency: 'standing-risk', effect: 'exposed', failsProbe: false },
   'security/secret-in-log': { severity: 'warning', urgency: 'now', effect: 'exposed' },
   'security/plaintext-across-hosts': { severity: 'warning', urgency: 'standing-risk', effect: 'exposed' },
   'security/compromise-signs': { severity: 'critical', urgency: 'now', effect: 'exposed', failsProbe: false },

@@ -110,6 +110,8 @@ export interface ReadingProblem {
   why: string;
   /** The file, or the rest of it, was left out, because it is too long or too deep. */
   isLeftOut?: true;
+  /** All of the file was read, but it doesn't show what is left out. */
+  isRead?: true;
   /**
    * Only the address of a client is not known: that matters where nothing else in the project can be that address.
    * `given`: it may come from elsewhere in the project, in a way that was not followed.

@@ -228,6 +228,7 @@ import { examples as securityEndOfLife } from '../security/end-of-life.examples.
 import { examples as securityOpenToTheWorld } from '../security/open-to-the-world.examples.ts';
 import { examples as securityPlaintextAcrossHosts } from '../security/plaintext-across-hosts.examples.ts';
 import { examples as securityPublishedOnAllInterfaces } from '../security/published-on-all-interfaces.examples.ts';
+import { examples as securitySecretInImage } from '../security/secret-in-image.examples.ts';
 import { examples as securitySecretInLog } from '../security/secret-in-log.examples.ts';
 import { examples as securitySecretInPlainSight } from '../security/secret-in-plain-sight.examples.ts';
 import { examples as securityUpdateWaiting } from '../security/update-waiting.examples.ts';
@@ -463,6 +464,7 @@ const byCode: Readonly<Record<string, Examples>> = {
   'security/open-to-the-world': securityOpenToTheWorld,
   'security/weak-password': securityWeakPassword,
   'security/secret-in-plain-sight': securitySecretInPlainSight,
+  'security/secret-in-image': securitySecretInImage,
   'security/secret-in-log': securitySecretInLog,
   'security/plaintext-across-hosts': securityPlaintextAcrossHosts,
   'security/compromise-signs': securityCompromiseSigns,

@@ -228,6 +228,7 @@ import securityEndOfLife from '../security/end-of-life.ts';
 import securityOpenToTheWorld from '../security/open-to-the-world.ts';
 import securityPlaintextAcrossHosts from '../security/plaintext-across-hosts.ts';
 import securityPublishedOnAllInterfaces from '../security/published-on-all-interfaces.ts';
+import securitySecretInImage from '../security/secret-in-image.ts';
 import securitySecretInLog from '../security/secret-in-log.ts';
 import securitySecretInPlainSight from '../security/secret-in-plain-sight.ts';
 import securityUpdateWaiting from '../security/update-waiting.ts';
@@ -464,6 +465,7 @@ export const causes: readonly Cause[] = [
   securityOpenToTheWorld as Cause<Scope>,
   securityWeakPassword as Cause<Scope>,
   securitySecretInPlainSight as Cause<Scope>,
+  securitySecretInImage as Cause<Scope>,
   securitySecretInLog as Cause<Scope>,
   securityPlaintextAcrossHosts as Cause<Scope>,
   securityCompromiseSigns as Cause<Scope>,

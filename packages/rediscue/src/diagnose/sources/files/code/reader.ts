@@ -68,7 +68,12 @@ export function readCode(
   const clients = new ClientReader(evaluator, libraries, majorOf);
   const uses = own.flatMap((source) => [...clients.usesIn(source), ...(made?.(source, evaluator) ?? [])]);
   for (const client of clients.unread)
-    problems.push({ ...client, why: 'the files do not show which Redis this client connects to', isLeftOut: true });
+    problems.push({
+      ...client,
+      why: 'the files do not show which Redis this client connects to',
+      isLeftOut: true,
+      isRead: true,
+    });
   const variableOf = ({ variable, place }: Use) => `${partOf(place.file)} ${variable}`;
   const variables = new Set(uses.map(variableOf));
   const places = new Set(uses.map(placeOf));

@@ -30,6 +30,8 @@ const leadsOut = 'it is a link that leads out of the project';
 export interface FoundFiles extends Files {
   /** The files that were left out, and why: limits of number, time and depth, or unreadable folders. */
   readonly leftOut: { what: string; why: string }[];
+  /** The same as paths of files and folders. */
+  readonly unread: ReadonlySet<string>;
   /** The time was over before all was read: what isn't found may be there. */
   readonly isCutShort: boolean;
 }
@@ -50,9 +52,11 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
   /** Files that are no links. Neither are their folders, so their paths need not be resolved. */
   const plain = new Set<string>();
   const leftOut: FoundFiles['leftOut'] = [];
-  const leave = (what: string, why: string): undefined => {
+  const unread = new Set<string>();
+  const leave = (what: string, why: string, path = what): undefined => {
     if (leftOut.length < 20 && !leftOut.some((entry) => entry.what === what && entry.why === why))
       leftOut.push({ what, why });
+    unread.add(path);
   };
   let isCutShort = false;
   const isOver = (): boolean => {
@@ -68,7 +72,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
   let level = [''];
   for (let depth = 0; level.length > 0; depth += 1) {
     if (depth > maxDepth) {
-      leave(`files below ${level[0]}`, `it is more than ${maxDepth} folders deep`);
+      leave(`files below ${level[0]}`, `it is more than ${maxDepth} folders deep`, level[0]);
       break;
     }
     const below: string[] = [];
@@ -77,6 +81,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
         leave(
           `files in ${folder} and in ${level.length + below.length - 1} more folders`,
           `one run looks at ${maxFiles} files; audit a folder of the project alone to see the rest`,
+          folder,
         );
         below.length = 0;
         break;
@@ -92,7 +97,11 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
         for (const path of outside) leave(path, leadsOut);
         const kept = files.length > maxInFolder ? files.filter(isCodeOrSettings) : files;
         if (kept.length < files.length)
-          leave(`some files in ${folder || '.'}`, `of more than ${maxInFolder} files, only code and settings are read`);
+          leave(
+            `some files in ${folder || '.'}`,
+            `of more than ${maxInFolder} files, only code and settings are read`,
+            folder,
+          );
         for (const path of kept) {
           paths.push(path);
           if (!links.includes(path)) plain.add(path);
@@ -102,7 +111,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
         below.push(...folders);
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
-        leave(`files in ${folder || '.'}`, `the folder cannot be read (${code})`);
+        leave(`files in ${folder || '.'}`, `the folder cannot be read (${code})`, folder);
       }
     }
     level = below;
@@ -112,6 +121,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
   return {
     paths: paths.toSorted(),
     leftOut,
+    unread,
     get isCutShort() {
       return isCutShort;
     },

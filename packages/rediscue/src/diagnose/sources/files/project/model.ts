@@ -34,6 +34,7 @@ import { luaClients } from './lua-clients.ts';
 import { missingVariables, unsetInImages } from './missing-variables.ts';
 import { oldContainerNames } from './old-container-names.ts';
 import { plainAddressOf } from './plain-address.ts';
+import { privateInBuilds } from './private-in-builds.ts';
 import { programFact, subjectOf } from './program-fact.ts';
 import { type ProjectReading, readProject } from './read-project.ts';
 import { logsInWithHello } from './redis-py-version.ts';
@@ -182,6 +183,7 @@ function modelOf(
       ...startScripts(reading.programs, reading.configMaps),
       ...scriptAddresses(reading.programs, files),
       ...literalSecrets(reading.programs, reading.uses, files),
+      ...privateInBuilds(reading.programs, files),
       ...refused,
     ],
     problems,

@@ -1,0 +1,39 @@
+import type { Examples } from '../example.ts';
+
+const Dockerfile = 'FROM node:26\nCOPY . .\nCMD ["node", "app.js"]\n';
+const backups = { 'redis-backups/.gitignore': '*\n', 'redis-backups/redis_backup_20270101/manifest.json': '{}\n' };
+const secrets = { 'deploy/compose/.rediscue-render.json': '{}\n', 'deploy/compose/secrets/app': 'u8Zr2Kq0pLw5\n' };
+
+export const examples: Examples = {
+  bad: [
+    { name: 'backups', files: { Dockerfile, ...backups }, says: 'copies redis-backups into its image' },
+    {
+      name: 'backups among other files',
+      files: { Dockerfile, 'data/redis_backup_20270101/manifest.json': '{}\n' },
+      says: 'copies data/redis_* into its image',
+    },
+    {
+      name: 'rendered secrets, with a rule that only fits the top folder',
+      files: { Dockerfile, '.dockerignore': 'secrets\n', ...secrets },
+      says: 'copies deploy/compose/secrets into its image',
+    },
+    { name: 'the folder of runs', files: { Dockerfile, '.rediscue/runs/.gitignore': '*\n' }, says: '.rediscue' },
+    {
+      name: 'a compose service whose context is above its Dockerfile',
+      files: {
+        'compose.yaml': 'services:\n  web:\n    build: { context: ., dockerfile: docker/Dockerfile }\n',
+        'docker/Dockerfile': Dockerfile,
+        ...backups,
+      },
+    },
+  ],
+  good: [
+    {
+      name: 'they are ignored',
+      files: { Dockerfile, '.dockerignore': 'redis-backups/\n**/secrets\n', ...backups, ...secrets },
+    },
+    { name: 'all but the code is ignored', files: { Dockerfile, '.dockerignore': '*\n!src\n', ...backups } },
+    { name: 'only the code is copied', files: { Dockerfile: 'FROM node:26\nCOPY src src\n', ...backups } },
+    { name: 'they are outside the context', files: { 'api/Dockerfile': Dockerfile, ...backups } },
+  ],
+};
