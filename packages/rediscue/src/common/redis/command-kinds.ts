@@ -1,6 +1,7 @@
 /** Commands that applications don't send. Versions before 7.0 only log the first word. */
 const questions = new Set([
   ...[
+    'acl|dryrun',
     'acl|getuser',
     'acl|list',
     'acl|log',

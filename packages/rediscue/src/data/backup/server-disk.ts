@@ -8,6 +8,7 @@ import { procPath, statOf } from '../../common/os/proc.ts';
 import { infoNumber, sumOfReported } from '../../facts/servers/info.ts';
 import { type Ask, ConnectionLost, parseConfig, parseInfo } from '../../redis/index.ts';
 import { isSnapshot } from '../../redis/rdb/is-snapshot.ts';
+import { predictSnapshot, type SnapshotSizes } from '../../redis/rdb/next-snapshot.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { total } from './contents.ts';
 import { backupErrors } from './errors.ts';
@@ -18,15 +19,11 @@ import { findSources, type SourceGroup } from './sources/find.ts';
 type Info = ReadonlyMap<string, string>;
 
 /** The disk of a server on this machine. The server refuses all writes once it can't save there. */
-interface ServerDisk {
+interface ServerDisk extends SnapshotSizes {
   folder: string;
   snapshot: string;
   device: number;
   freeBytes: number;
-  /** A low estimate of its next snapshot, which is written beside the last one. 0 if the last one can't be read. */
-  snapshotBytes: number;
-  /** The same, but more if the data has grown since. That is too much if the new data compresses better. */
-  grownBytes: number;
   /** The size of its snapshot file; null if that is unknown. */
   lastBytes: number | null;
   hasSavePoints: boolean;
@@ -56,7 +53,6 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
     if (space === null) continue;
     const path = join(folder, file ?? (await findSnapshotIn(folder)));
     const lastBytes = await sizeOf(path);
-    const grownBytes = lastBytes ? Math.round(lastBytes * (await growthSince(path, info).catch(() => 0))) : 0;
     const freeBytes = space.freeBytes + (info.get('rdb_bgsave_in_progress') === '1' ? await draftBytes(folder) : 0);
     const hasLog = info.get('aof_enabled') === '1';
     return {
@@ -64,8 +60,7 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
       snapshot: path,
       device: space.device,
       freeBytes,
-      snapshotBytes: Math.min(grownBytes, lastBytes ?? 0),
-      grownBytes,
+      ...(await predictSnapshot(path, lastBytes, info)),
       lastBytes,
       hasSavePoints: Boolean(save ?? lastBytes),
       hasLog,
@@ -74,14 +69,9 @@ export async function diskOf(info: Info | undefined, ask: Ask): Promise<ServerDi
   return null;
 }
 
-/** An empty snapshot has less. */
-const tellingBytes = 1024;
-
-/** How well the data compresses is only known from an earlier snapshot with much of it. */
-export function estimateSnapshot({ lastBytes, grownBytes }: ServerDisk, info: Info): number {
-  const isTelling = lastBytes !== null && lastBytes > tellingBytes && grownBytes <= 4 * lastBytes;
-  return isTelling ? grownBytes || lastBytes : sumOfReported(info, 'used_memory_dataset');
-}
+/** Without an earlier snapshot to judge by, it may be as large as the data in memory. */
+export const estimateSnapshot = ({ likelyBytes }: ServerDisk, info: Info): number =>
+  likelyBytes ?? sumOfReported(info, 'used_memory_dataset');
 
 /** For a user who may not read `dbfilename`: the largest snapshot in a server's folder. Empty if that can't be read. */
 async function findSnapshotIn(folder: string): Promise<string> {
@@ -110,16 +100,6 @@ const sizeOf = (file: string): Promise<number | null> =>
     (found) => (found.isFile() ? found.size : null),
     ({ code }: NodeJS.ErrnoException) => (code === 'ENOENT' ? 0 : null),
   );
-
-/** The server's data now, as a multiple of its data at the time of this snapshot. */
-async function growthSince(file: string, info: Info): Promise<number> {
-  const { SnapshotReader } = await import('../../redis/rdb/index.ts');
-  const reader = new SnapshotReader();
-  for await (const chunk of createReadStream(file, { end: 4095 })) reader.write(chunk);
-  const buffers = sumOfReported(info, 'mem_clients_normal', 'mem_clients_slaves', 'mem_replication_backlog');
-  const then = Number(reader.snapshot.auxiliary.get('used-mem'));
-  return then > 0 ? Math.max(0, sumOfReported(info, 'used_memory') - buffers) / then : 0;
-}
 
 /** What a running save has written so far. About as much is free again when it ends. */
 async function draftBytes(folder: string): Promise<number> {
@@ -179,12 +159,12 @@ export async function guardSpace(
     keepsGrowing || space.freeBytes < 3 * groups.length * sumOfReported(info, 'used_memory') + marginBytes;
   const [disk] = (await disksOf(target, groups, isTight, signal))
     .filter(({ device }) => device === space.device)
-    .sort((a, b) => b.snapshotBytes - a.snapshotBytes);
+    .sort((a, b) => b.leastBytes - a.leastBytes);
   if (disk === undefined) return null;
   // If its next snapshot fails anyway, a copy is needed all the more.
-  const saves = disk.hasSavePoints && disk.snapshotBytes <= disk.freeBytes;
+  const saves = disk.hasSavePoints && disk.leastBytes <= disk.freeBytes;
   if (!saves && !disk.hasLog) return null;
-  let forSnapshot = saves ? disk.snapshotBytes : 0;
+  let forSnapshot = saves ? disk.leastBytes : 0;
   const margin = Math.min(marginBytes, Math.round((disk.freeBytes - forSnapshot) / 4));
   return async (bytes) => {
     const latest = saves ? await sizeOf(disk.snapshot) : null;

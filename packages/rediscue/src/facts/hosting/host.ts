@@ -242,7 +242,14 @@ export const DataFact = z.object({
   freeBytes: z.number().nullable(),
   totalBytes: z.number().nullable(),
   freeInodes: z.number().nullable(),
-  /** Only for a disk that is full. */
+  /**
+   * Of a running server: a low and a likely estimate of its next snapshot (null: unknown), and the free space together
+   * with what a running save has taken.
+   */
+  nextSnapshot: z
+    .object({ leastBytes: z.number(), likelyBytes: z.number().nullable(), roomBytes: z.number() })
+    .optional(),
+  /** Only for a disk that is full, or has no room for the next snapshot. */
   largeFiles: LargeFiles.optional(),
   readOnly: z.boolean().nullable(),
   /**

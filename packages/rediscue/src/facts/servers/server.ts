@@ -71,6 +71,13 @@ export const AclFact = z.object({
   ),
   /** Further users, whose rules were not asked for. */
   usersLeftOut: z.number().int().optional(),
+  /**
+   * The users of connections that are named like a Sentinel's, with the IDs in those names. `lacks`: the rules for a
+   * failover that ACL DRYRUN says it doesn't have; null if that is unknown.
+   */
+  sentinelUsers: z
+    .array(z.object({ name: z.string(), ids: z.array(z.string()), lacks: z.array(z.string()).nullable() }))
+    .optional(),
   log: asked(z.array(AclLogEntry)),
   /**
    * Categories of the commands that the log says were refused, for example `eval` → `@scripting`; none where it could

@@ -28,6 +28,11 @@ const lockoutCheckMs = 15_000;
 /** A run that changes a file makes it newer than its server. */
 const ofFiles: readonly string[] = ['config/change-not-applied', 'config/drift', 'config/undone-by-start'];
 const ofRights: readonly string[] = ['auth/command-denied', 'auth/key-denied', 'auth/channel-denied'];
+/**
+ * Nothing fails yet, and a run may only have made them visible: by a login that works again, Sentinels that have
+ * connected, or a snapshot to judge by. Steps that could cause them are checked before they run.
+ */
+const ofForecasts = ['persistence/no-room-to-save', 'replication/replica-refuses-app', 'sentinel/rights-missing'];
 const ofRefusals = ['replication/not-enough-replicas', 'memory/full-noeviction', 'auth/user-disabled', ...ofRights];
 
 /** No setting takes a right from a user. A denial that shows afterwards is of a rule that was there before. */
@@ -242,7 +247,12 @@ async function harm(
   if (ending.outcome !== 'done') return withFullStop(clean(ending.why ?? 'A step failed'));
   const harms = ending.verdict.harms.filter(isHarm);
   if (harms.length > 0) return harms.map(({ summary }) => summary).join(' ');
-  const accepted = [...ofFiles, ...(acceptsErrors ? ofRefusals : []), ...(keepsRights(record) ? ofRights : [])];
+  const accepted = [
+    ...ofFiles,
+    ...ofForecasts,
+    ...(acceptsErrors ? ofRefusals : []),
+    ...(keepsRights(record) ? ofRights : []),
+  ];
   // The run names that loss itself, and ends with the new container that prevents it.
   if (hasLosses && record.next?.length) accepted.push('persistence/restart-loses-data');
   const problems = async () => {

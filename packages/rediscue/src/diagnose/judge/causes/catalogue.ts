@@ -360,6 +360,7 @@ const rows = {
     follows: ['failed-save'],
     usualStep: { text: 'Free some space on that disk', runbook: 'free-disk-space' },
   },
+  'persistence/no-room-to-save': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
   'persistence/permission-denied': {
     severity: 'critical',
     urgency: 'now',
@@ -606,6 +607,12 @@ const rows = {
     follows: ['lost-replica'],
   },
   'replication/empty-primary-risk': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
+  'replication/replica-refuses-app': {
+    severity: 'error',
+    urgency: 'standing-risk',
+    effect: 'other',
+    failsProbe: false,
+  },
   'replication/replica-evicts': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
 
   'sentinel/primary-down': {
@@ -644,6 +651,7 @@ const rows = {
     follows: ['lost-primary'],
   },
   'sentinel/config-not-writable': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
+  'sentinel/rights-missing': { severity: 'error', urgency: 'standing-risk', effect: 'other', failsProbe: false },
   'sentinel/no-replica-to-promote': {
     severity: 'error',
     urgency: 'now',

@@ -43,6 +43,7 @@ export const environment = {
       data.state !== 'ok' && data.state,
       data.writableByServer === false && 'not writable for the server',
       data.freeBytes !== null && `${bytes(data.freeBytes)} free`,
+      data.nextSnapshot?.likelyBytes != null && `about ${bytes(data.nextSnapshot.likelyBytes)} for the next snapshot`,
       data.snapshot && data.snapshot.state !== 'ok' && `${data.snapshot.file} ${data.snapshot.state}`,
     ]),
   cgroup: (data) =>

@@ -111,6 +111,9 @@ export const server = {
     list([
       data.whoami.state === 'ok' && `logged in as ${data.whoami.value}`,
       data.log.state === 'ok' && `${data.log.value.length} entries in the ACL log`,
+      ...(data.sentinelUsers ?? []).map(
+        ({ name, lacks }) => lacks !== null && `the Sentinels' user ${name} lacks ${lacks.join(' ') || 'nothing'}`,
+      ),
     ]),
   clients: (data) =>
     answered<'clients'>(

@@ -175,6 +175,7 @@ import { examples as persistenceFormatTooNew } from '../persistence/format-too-n
 import { examples as persistenceLogCorrupt } from '../persistence/log-corrupt.examples.ts';
 import { examples as persistenceLogNotLoaded } from '../persistence/log-not-loaded.examples.ts';
 import { examples as persistenceLogTruncated } from '../persistence/log-truncated.examples.ts';
+import { examples as persistenceNoRoomToSave } from '../persistence/no-room-to-save.examples.ts';
 import { examples as persistenceOff } from '../persistence/off.examples.ts';
 import { examples as persistencePermissionDenied } from '../persistence/permission-denied.examples.ts';
 import { examples as persistenceReplayDenied } from '../persistence/replay-denied.examples.ts';
@@ -214,6 +215,7 @@ import { examples as replicationNoFailover } from '../replication/no-failover.ex
 import { examples as replicationNotEnoughReplicas } from '../replication/not-enough-replicas.examples.ts';
 import { examples as replicationPinnedByFlag } from '../replication/pinned-by-flag.examples.ts';
 import { examples as replicationReplicaEvicts } from '../replication/replica-evicts.examples.ts';
+import { examples as replicationReplicaRefusesApp } from '../replication/replica-refuses-app.examples.ts';
 import { examples as replicationResyncLoop } from '../replication/resync-loop.examples.ts';
 import { examples as replicationSplitBrain } from '../replication/split-brain.examples.ts';
 import { examples as replicationStaleRefused } from '../replication/stale-refused.examples.ts';
@@ -244,6 +246,7 @@ import { examples as sentinelPrimaryByDefault } from '../sentinel/primary-by-def
 import { examples as sentinelPrimaryDown } from '../sentinel/primary-down.examples.ts';
 import { examples as sentinelQuorumUnreachable } from '../sentinel/quorum-unreachable.examples.ts';
 import { examples as sentinelRepeatedFailovers } from '../sentinel/repeated-failovers.examples.ts';
+import { examples as sentinelRightsMissing } from '../sentinel/rights-missing.examples.ts';
 import { examples as sentinelSlowDetection } from '../sentinel/slow-detection.examples.ts';
 import { examples as sentinelStaleTopology } from '../sentinel/stale-topology.examples.ts';
 import { examples as sentinelTilt } from '../sentinel/tilt.examples.ts';
@@ -373,6 +376,7 @@ const byCode: Readonly<Record<string, Examples>> = {
   'persistence/log-truncated': persistenceLogTruncated,
   'persistence/unknown-command': persistenceUnknownCommand,
   'persistence/disk-full': persistenceDiskFull,
+  'persistence/no-room-to-save': persistenceNoRoomToSave,
   'persistence/permission-denied': persistencePermissionDenied,
   'persistence/directory-missing': persistenceDirectoryMissing,
   'persistence/writes-blocked': persistenceWritesBlocked,
@@ -430,6 +434,7 @@ const byCode: Readonly<Record<string, Examples>> = {
   'replication/unprotected-writes': replicationUnprotectedWrites,
   'replication/no-failover': replicationNoFailover,
   'replication/empty-primary-risk': replicationEmptyPrimaryRisk,
+  'replication/replica-refuses-app': replicationReplicaRefusesApp,
   'replication/replica-evicts': replicationReplicaEvicts,
   'sentinel/primary-down': sentinelPrimaryDown,
   'sentinel/unknown-primary-name': sentinelUnknownPrimaryName,
@@ -439,6 +444,7 @@ const byCode: Readonly<Record<string, Examples>> = {
   'sentinel/primary-by-default': sentinelPrimaryByDefault,
   'sentinel/unreachable-announcement': sentinelUnreachableAnnouncement,
   'sentinel/config-not-writable': sentinelConfigNotWritable,
+  'sentinel/rights-missing': sentinelRightsMissing,
   'sentinel/no-replica-to-promote': sentinelNoReplicaToPromote,
   'sentinel/stale-topology': sentinelStaleTopology,
   'sentinel/hostnames-not-enabled': sentinelHostnamesNotEnabled,

@@ -175,6 +175,7 @@ import persistenceFormatTooNew from '../persistence/format-too-new.ts';
 import persistenceLogCorrupt from '../persistence/log-corrupt.ts';
 import persistenceLogNotLoaded from '../persistence/log-not-loaded.ts';
 import persistenceLogTruncated from '../persistence/log-truncated.ts';
+import persistenceNoRoomToSave from '../persistence/no-room-to-save.ts';
 import persistenceOff from '../persistence/off.ts';
 import persistencePermissionDenied from '../persistence/permission-denied.ts';
 import persistenceReplayDenied from '../persistence/replay-denied.ts';
@@ -214,6 +215,7 @@ import replicationNoFailover from '../replication/no-failover.ts';
 import replicationNotEnoughReplicas from '../replication/not-enough-replicas.ts';
 import replicationPinnedByFlag from '../replication/pinned-by-flag.ts';
 import replicationReplicaEvicts from '../replication/replica-evicts.ts';
+import replicationReplicaRefusesApp from '../replication/replica-refuses-app.ts';
 import replicationResyncLoop from '../replication/resync-loop.ts';
 import replicationSplitBrain from '../replication/split-brain.ts';
 import replicationStaleRefused from '../replication/stale-refused.ts';
@@ -244,6 +246,7 @@ import sentinelPrimaryByDefault from '../sentinel/primary-by-default.ts';
 import sentinelPrimaryDown from '../sentinel/primary-down.ts';
 import sentinelQuorumUnreachable from '../sentinel/quorum-unreachable.ts';
 import sentinelRepeatedFailovers from '../sentinel/repeated-failovers.ts';
+import sentinelRightsMissing from '../sentinel/rights-missing.ts';
 import sentinelSlowDetection from '../sentinel/slow-detection.ts';
 import sentinelStaleTopology from '../sentinel/stale-topology.ts';
 import sentinelTilt from '../sentinel/tilt.ts';
@@ -374,6 +377,7 @@ export const causes: readonly Cause[] = [
   persistenceLogTruncated as Cause<Scope>,
   persistenceUnknownCommand as Cause<Scope>,
   persistenceDiskFull as Cause<Scope>,
+  persistenceNoRoomToSave as Cause<Scope>,
   persistencePermissionDenied as Cause<Scope>,
   persistenceDirectoryMissing as Cause<Scope>,
   persistenceWritesBlocked as Cause<Scope>,
@@ -431,6 +435,7 @@ export const causes: readonly Cause[] = [
   replicationUnprotectedWrites as Cause<Scope>,
   replicationNoFailover as Cause<Scope>,
   replicationEmptyPrimaryRisk as Cause<Scope>,
+  replicationReplicaRefusesApp as Cause<Scope>,
   replicationReplicaEvicts as Cause<Scope>,
   sentinelPrimaryDown as Cause<Scope>,
   sentinelUnknownPrimaryName as Cause<Scope>,
@@ -440,6 +445,7 @@ export const causes: readonly Cause[] = [
   sentinelPrimaryByDefault as Cause<Scope>,
   sentinelUnreachableAnnouncement as Cause<Scope>,
   sentinelConfigNotWritable as Cause<Scope>,
+  sentinelRightsMissing as Cause<Scope>,
   sentinelNoReplicaToPromote as Cause<Scope>,
   sentinelStaleTopology as Cause<Scope>,
   sentinelHostnamesNotEnabled as Cause<Scope>,

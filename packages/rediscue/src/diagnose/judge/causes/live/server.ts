@@ -74,7 +74,7 @@ export function appendOnlyOn(at: EndpointView): boolean | undefined {
 }
 
 /** Save points are set: by the living server's word. Undefined: CONFIG is refused. */
-function savesSnapshots(at: EndpointView): boolean | undefined {
+export function savesSnapshots(at: EndpointView): boolean | undefined {
   const save = at.config('save');
   return save === undefined ? undefined : save.trim() !== '';
 }

@@ -16,11 +16,12 @@ const neededFile = /\.(rdb|aof)$|^\/swap[^/]*$|^\/(usr|boot)\//;
 
 /** Whether a search is worth its time. A failed save removes its file, so a full disk may show some free space. */
 export function lacksSpace(
-  { freeBytes, totalBytes }: DataFact,
+  { freeBytes, totalBytes, nextSnapshot: next }: DataFact,
   log: LogFact | null | undefined,
   isRefused: boolean,
 ): boolean {
   if (freeBytes === null || !totalBytes) return false;
+  if (next !== undefined && (next.likelyBytes ?? next.leastBytes) > next.roomBytes) return true;
   const last = log?.events.findLast(({ kind, detail }) => kind === 'saved' || detail.errno === 'ENOSPC');
   return (
     freeBytes < (isRefused ? totalBytes / 10 : mebibyte) || (last?.afterLastStart === true && last.kind !== 'saved')

@@ -26,6 +26,7 @@ import { recordKernel } from './kernel.ts';
 import { kernelKills } from './kernel-kills.ts';
 import { lacksSpace, largeFiles } from './large-files.ts';
 import type { LogSource } from './log/combine.ts';
+import { measureNextSnapshot } from './next-snapshot.ts';
 import { readRunningConf } from './running-conf.ts';
 import { sharedState } from './shared-state.ts';
 
@@ -442,6 +443,8 @@ async function recordData(server: Server, log: LogFact | null, isInContainer: bo
     deadlineMs: context.limit(running === null || pointsAtFiles ? deadCheckMs : liveCheckMs),
     signal: context.signal,
   });
+  const nextSnapshot = running && (await measureNextSnapshot(fact, root, new Map(Object.entries(settings.info))));
+  if (nextSnapshot) fact.nextSnapshot = nextSnapshot;
   if (!isInContainer && lacksSpace(fact, log, write?.error === 'MISCONF')) {
     const own = [fact.snapshot, ...(fact.appendOnly?.parts ?? [])].flatMap((each) => each?.file ?? []);
     const withinMs = Math.min(diskSearchMs, context.remaining() / 3);

@@ -8,6 +8,7 @@ import {
 } from '../../../../redis/index.ts';
 import { isOwnLoginTest, withoutOurDoing } from './own-traces.ts';
 import { answer, defineServerProbe, type Question } from './question.ts';
+import { askSentinelRights } from './sentinel-rights.ts';
 
 /** Limit for the commands whose categories are requested. Few different ones are refused. */
 const maxCommands = 16;
@@ -57,8 +58,8 @@ async function withRules(fact: Fact, ask: Ask): Promise<Fact> {
 export const acl = defineServerProbe({
   id: 'acl',
   since: '6.0',
-  permission: '+acl|whoami +acl|getuser +acl|users +acl|log',
-  cost: `O(1) for each of at most ${maxUsers} users, and 100 entries of the log`,
+  permission: '+acl|whoami +acl|getuser +acl|users +acl|log +acl|dryrun',
+  cost: `O(1) for each of at most ${maxUsers} users, 100 entries of the log, and 9 commands for the Sentinels' user`,
   commands: (server) => [
     ['ACL', 'GETUSER', server.user],
     ['ACL', 'USERS'],
@@ -74,5 +75,9 @@ export const acl = defineServerProbe({
     }),
     categories: {},
   }),
-  complete: async (fact, ask) => withCategories(await withRules(fact, ask), ask),
+  complete: async (fact, ask, server) => {
+    const whole = await withCategories(await withRules(fact, ask), ask);
+    const sentinelUsers = await askSentinelRights(ask, server);
+    return sentinelUsers.length === 0 ? whole : { ...whole, sentinelUsers };
+  },
 });

@@ -72,6 +72,7 @@ it('has every question of this folder in its index', async () => {
     'question',
     'rates',
     'sentinel',
+    'sentinel-rights',
     'server-view',
     'window-pings',
     'settings',

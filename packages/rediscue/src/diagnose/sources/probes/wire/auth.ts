@@ -67,7 +67,7 @@ function usualForm({ username }: Credentials): Try['form'] {
 /**
  * Logs in as the application does. If that fails or proves nothing, it tries the other form too, once each. An open
  * server accepts any password in the form with two arguments. Any Sentinel behaves like an open server, so that was
- * checked before.
+ * checked before. With `failsOnce`, a refused login isn't tried in the other form.
  */
 export async function authenticate(
   connection: Connection,
@@ -75,6 +75,7 @@ export async function authenticate(
   credentials: Credentials,
   timeoutMs: () => number,
   signal: AbortSignal,
+  { failsOnce = false }: { failsOnce?: boolean } = {},
 ): Promise<LoggedIn> {
   const own = usualForm(credentials);
   const first = await attempt(connection, own, credentials, timeoutMs(), signal);
@@ -91,7 +92,8 @@ export async function authenticate(
   if (!first.ok && !isRejection(first) && !hasNone(first) && !tooMany(first))
     return { fact: fact('not-judged'), ready: open };
   // For the default user, WRONGPASS means the same in both forms. A second failure would only fill the server's log.
-  if (isRejection(first) && own !== 'AUTH user password') return { fact: fact('rejected'), ready: false };
+  if (isRejection(first) && (failsOnce || own !== 'AUTH user password'))
+    return { fact: fact('rejected'), ready: false };
   const other = await attempt(
     connection,
     own === 'AUTH password' ? 'AUTH default password' : 'AUTH password',

@@ -8,6 +8,7 @@ import type { Credentials } from '../../../../redis/target/index.ts';
 import type { ReachedServer } from '../interface.ts';
 import { noteStall } from '../stall.ts';
 import { authenticate, hasNone, type LoggedIn, userFrom, withheldLogin, withoutLogin } from './auth.ts';
+import { foreseeRefusal } from './foreseen-login.ts';
 import { openAgain } from './login.ts';
 import type { OwnTls } from './own-files.ts';
 import { errorCode, replyText } from './reply-text.ts';
@@ -52,7 +53,7 @@ export async function startSession(
   const admin = openAdmin(own, open, stage);
   const roleBefore = open ? await askRole(connection, stage, tick) : null;
   tick = clock.tick();
-  const { fact, ready } = await logIn(connection, open, given, roleBefore, stage);
+  const { fact, ready } = await logIn(connection, open, given, roleBefore, admin, stage);
   const adminConnection = await admin;
   if (fact.outcome === 'rejected')
     await readUser(fact, given, connection, open || fact.tries.some(({ ok }) => ok), adminConnection, stage);
@@ -144,6 +145,7 @@ async function logIn(
   open: boolean,
   given: Credentials,
   role: Role | null,
+  admin: Promise<Connection | null>,
   stage: Stage,
 ): Promise<LoggedIn> {
   const isDeclaredSentinel = stage.target.fact.kind === 'sentinel' && isEntry(stage);
@@ -170,7 +172,32 @@ async function logIn(
     return { fact: withheldLogin(false), ready: false };
   }
   if (known) return { fact: known, ready: open };
-  return authenticate(connection, open, given, () => stage.deadline(1), stage.context.signal);
+  const failsOnce = isAnnouncedReplica(stage);
+  const foreseen = failsOnce ? await askBeforeLogin(connection, open, given, await admin, stage) : null;
+  if (foreseen) return { fact: foreseen, ready: false };
+  return authenticate(connection, open, given, () => stage.deadline(1), stage.context.signal, { failsOnce });
+}
+
+/** The app doesn't log in there, so every failed login in its log would be ours. */
+const isAnnouncedReplica = ({ context, endpoint, target }: Stage): boolean =>
+  context.get('learned', endpoint.subject, target.fact.name)?.as === 'replica';
+
+const nameAsker = (admin: Connection | null, { target }: Stage): string =>
+  (admin && target.admin?.username) ?? 'default';
+
+/** The refusal that a login would get, if the admin or an open server can tell. */
+async function askBeforeLogin(
+  connection: Connection,
+  open: boolean,
+  { username, password }: Credentials,
+  admin: Connection | null,
+  stage: Stage,
+): Promise<AuthFact | null> {
+  const asking = admin ?? (open ? connection : null);
+  if (asking === null || password === null) return null;
+  const limits = { timeoutMs: stage.deadline(1), signal: stage.context.signal };
+  const reply = await asking.call(['ACL', 'GETUSER', username ?? 'default'], limits);
+  return foreseeRefusal(reply, password, open, nameAsker(admin, stage));
 }
 
 /** Reads the refused user: as the admin, or over this connection if the server accepts commands on it anyway. */
@@ -184,14 +211,14 @@ async function readUser(
 ): Promise<void> {
   const user = given.username ?? 'default';
   const asking = admin ?? (mayAsk ? connection : null);
-  const by = admin ? (stage.target.admin?.username ?? 'default') : 'default';
   if (asking) {
     const reply = await asking.call(['ACL', 'GETUSER', user], {
       timeoutMs: stage.deadline(1),
       signal: stage.context.signal,
     });
-    fact.userSeen = userFrom(reply, by);
-    if (fact.userSeen?.exists === false && fact.tries.some(hasNone)) {
+    fact.userSeen = userFrom(reply, nameAsker(admin, stage));
+    const hasNoPassword = fact.tries.some(hasNone) || (fact.openWithoutLogin && isAnnouncedReplica(stage));
+    if (fact.userSeen?.exists === false && hasNoPassword) {
       const users = await asking.call(['ACL', 'USERS'], { timeoutMs: stage.deadline(1), signal: stage.context.signal });
       // There is only the open default user: the whole login was never set up, not just this user.
       if (Array.isArray(users) && users.length === 1)
