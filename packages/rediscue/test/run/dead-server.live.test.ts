@@ -100,6 +100,30 @@ test.each([
   expect(stranger('PING')).toBe('');
 });
 
+test.each([
+  ['its file', () => byFile()],
+  ['one of them', () => ['--target', `redis://app:${encodeURIComponent(password)}@127.0.0.1:${primary}`]],
+])('all apps of the project log in after a start by %s', async (_, target) => {
+  const users = { default: 'of-the-queue', app: password, jobs: 'of-the-jobs' };
+  passwords[primary] = users.default;
+  const named = ['app', 'jobs'] as const;
+  const args = named.flatMap((name) => ['--user', name, 'on', `>${users[name]}`, '~*', '+@all']);
+  await start(primary, ['appendonly yes'], '--requirepass', users.default, ...args);
+  fill();
+  await kill();
+  const urls = Object.entries(users).map(
+    ([name, own]) =>
+      `${name.toUpperCase()}_REDIS_URL=redis://${name}:${encodeURIComponent(own)}@localhost:${primary}\n`,
+  );
+  writeFileSync(join(project, '.env'), urls.join(''));
+  const words = ['run', 'restart-redis', ...target(), '--yes'];
+  const done = await runCommand(site.world, words, { folder: project, through: site.network.exec });
+  expect(done).toMatchObject({ status: 0 });
+  for (const [name, own] of Object.entries(users))
+    expect(stranger('--user', name, '--pass', own, 'GET', 'order:1')).toBe('1');
+  expect(stranger('GET', 'order:1')).toContain('NOAUTH');
+});
+
 test("a start by its file uses the project's password, and asks if the server would be open to others", async () => {
   passwords[primary] = password;
   await start(primary, ['appendonly yes', 'protected-mode no'], '--requirepass', password);

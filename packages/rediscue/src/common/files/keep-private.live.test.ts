@@ -21,6 +21,9 @@ test.each([
   [{ 'docker/api.Dockerfile': '' }, '.rediscue\n'],
   [{ 'compose.yaml': 'services:\n  web:\n    build: .\n' }, '.rediscue\n'],
   [{ 'compose.yaml': 'services:\n  redis:\n    image: redis\n' }, null],
+  [{ 'deploy/docker/web/Dockerfile': '' }, '.rediscue\n'],
+  [{ 'compose.yaml': 'services: { web: { build: . } }\n' }, '.rediscue\n'],
+  [{ '.dockerignore': '.rediscue\n!.*\n' }, '.rediscue\n!.*\n.rediscue\n'],
   [{ '.dockerignore': 'node_modules' }, 'node_modules\n.rediscue\n'],
   [{ '.dockerignore': 'dist\r\n' }, 'dist\r\n.rediscue\r\n'],
   [{ '.dockerignore': '**/.rediscue/\n' }, '**/.rediscue/\n'],
@@ -36,15 +39,16 @@ test('every context above a folder gets a rule, in each of its ignore files', as
   const { read, hide } = projectWith(world, { 'api/Dockerfile': '', 'api/Dockerfile.dockerignore': '' });
   hide('api/backups');
   const files = ['.dockerignore', 'api/.dockerignore', 'api/Dockerfile.dockerignore'];
-  expect(files.map(read)).toEqual(['api/backups\n', 'backups\n', 'backups\n']);
+  expect(files.map(read)).toEqual(['api/backups\n', 'backups\n', 'backups\napi/backups\n']);
 });
 
 test('in a shared folder, only our files are hidden', async () => {
   await using world = new World();
-  const files = { Dockerfile: '', 'data/notes.txt': '', 'data/redis_backup_1/data.rdb': '' };
+  const files = { Dockerfile: '', 'data/notes.txt': '', 'data/redis_backup_1/data.rdb': '', 'data/a [1].resp': '' };
   const { folder, read } = projectWith(world, files);
   hideFiles(join(folder, 'data'), 'redis_backup_*');
   expect(read('.dockerignore')).toBe('data/redis_backup_*\n');
+  hideFiles(join(folder, 'data'), 'a [1].resp');
   const taken = world.run('git', ['ls-files', '--others', '--exclude-standard', 'data'], { cwd: folder });
   expect(taken).toBe('data/.gitignore\ndata/notes.txt\n');
 });

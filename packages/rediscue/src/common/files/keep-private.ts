@@ -1,7 +1,7 @@
 // Keeps the secrets and data that we write out of `git add` and out of image builds. Where an ignore file can't be
 // written, the data counts more, and `audit` reports it.
 import { appendFileSync, existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 import { isSystemError } from '../errors/system-error.ts';
 import { keepOwner } from '../os/file-owner.ts';
 import { withSlashes } from '../os/windows.ts';
@@ -16,10 +16,10 @@ export function hideFolder(folder: string): void {
   hideFromBuilds(folder);
 }
 
-/** For our files in a folder that has others too. `pattern`: their name, which may end in `*`. */
+/** For our files in a folder that has others too. `pattern`: their path there, which may end in `*`. */
 export function hideFiles(folder: string, pattern: string): void {
   const isOurs = bytesOf(join(folder, '.gitignore'))?.toString() === ignoresAll;
-  if (!isOurs && foldersUpFrom(folder).some(isRepository)) addRule(join(folder, '.gitignore'), `/${pattern}`);
+  if (!isOurs && foldersUpFrom(folder).some(isRepository)) addRule(join(folder, '.gitignore'), `/${asRule(pattern)}`);
   hideFromBuilds(isOurs ? folder : join(folder, pattern));
 }
 
@@ -28,10 +28,13 @@ export function hideFromBuilds(path: string): void {
   // One rule covers all of a project's state.
   const whole = resolve(path).replace(/(?<=[\\/]\.rediscue)[\\/].*/, '');
   for (const context of foldersUpFrom(dirname(whole))) {
-    const rule = withSlashes(relative(context, whole)).replaceAll(/^[!#]|[[\]\\\p{Cc}]/gu, '?');
+    const rule = asRule(withSlashes(relative(context, whole)));
     for (const name of ignoreFilesOf(context)) addRule(join(context, name), rule);
   }
 }
+
+/** `?` stands for each character that means something else in a rule. */
+const asRule = (path: string): string => path.replaceAll(/^[!#]|[[\]\\\p{Cc}]| $/gu, '?');
 
 const isRepository = (folder: string): boolean => existsSync(join(folder, '.git'));
 
@@ -45,21 +48,36 @@ function foldersUpFrom(folder: string): string[] {
 }
 
 const dockerfile = /^(.+\.)?(docker|container)file([.-].+)?$/i;
-const namesIn = (folder: string): string[] => wherePossible(() => readdirSync(folder)) ?? [];
+const ignoreFile = /\.(docker|container)ignore$/;
+const search = { maxDepth: 3, maxFolders: 300 };
+
+/** Paths from `folder`, the nearest first. */
+function filesBelow(folder: string, maxDepth: number): string[] {
+  const files: string[] = [];
+  const waiting = [{ path: '', depth: 0 }];
+  for (const [index, { path, depth }] of waiting.entries()) {
+    if (index === search.maxFolders) break;
+    for (const entry of wherePossible(() => readdirSync(join(folder, path), { withFileTypes: true })) ?? [])
+      if (!entry.isDirectory()) files.push(join(path, entry.name));
+      else if (depth < maxDepth && !/^(node_modules|vendor|\.(?!docker|devcontainer).*)$/.test(entry.name))
+        waiting.push({ path: join(path, entry.name), depth: depth + 1 });
+  }
+  return files;
+}
 
 /** Those that a build in this folder reads, with the usual one if it needs that. None if nothing is built here. */
 function ignoreFilesOf(folder: string): string[] {
-  const names = namesIn(folder);
-  const existing = names.filter((name) => /\.(docker|container)ignore$/.test(name));
-  const buildsHere = (name: string) =>
-    dockerfile.test(name) ||
-    (/compose.*\.ya?ml$/.test(name) && /^\s+build:/m.test(String(bytesOf(join(folder, name))))) ||
-    // As in `docker build -f docker/Dockerfile .`
-    (isRepository(folder) && namesIn(join(folder, name)).some((each) => dockerfile.test(each)));
-  return names.some(buildsHere) ? [...new Set(['.dockerignore', ...existing])] : existing;
+  // The root of a repository is also the context of `docker build -f docker/Dockerfile .`
+  const files = filesBelow(folder, isRepository(folder) ? search.maxDepth : 0);
+  // The one that is named after a Dockerfile replaces that of the context.
+  const existing = files.filter((file) => ignoreFile.test(file) && (!/[\\/]\./.test(file) || dirname(file) === '.'));
+  const isBuild = (file: string) =>
+    dockerfile.test(basename(file)) ||
+    (/^[^\\/]*compose.*\.ya?ml$/.test(file) && /\bbuild:/.test(String(bytesOf(join(folder, file)))));
+  return files.some(isBuild) ? [...new Set(['.dockerignore', ...existing])] : existing;
 }
 
-/** Unless the file has it, or a rule for a folder above it. */
+/** Unless the file has it, or a rule for a folder above it, and no later line may take that back. */
 function addRule(file: string, rule: string): void {
   const text = bytesOf(file)?.toString() ?? '';
   const plain = (line: string) =>
@@ -67,7 +85,8 @@ function addRule(file: string, rule: string): void {
       .trim()
       .replace(/^(\*\*)?\//, '')
       .replace(/\/$/, '');
-  if (text.split('\n').some((line) => plain(line) !== '' && `${plain(rule)}/`.startsWith(`${plain(line)}/`))) return;
+  const lines = text.split(/^!.*/m).at(-1)?.split('\n') ?? [];
+  if (lines.some((line) => plain(line) !== '' && `${plain(rule)}/`.startsWith(`${plain(line)}/`))) return;
   const end = text.includes('\r\n') ? '\r\n' : '\n';
   wherePossible(() => appendFileSync(file, `${/(^|\n)$/.test(text) ? '' : end}${rule}${end}`));
   if (text === '') keepOwner(file);

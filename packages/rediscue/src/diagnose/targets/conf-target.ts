@@ -9,13 +9,13 @@ import { signalWithin } from '../../common/time/deadline.ts';
 import { withAdminOf } from '../../redis/target/admin.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { buildTarget, parseTarget, partsOfTarget, type Target } from '../../redis/target/index.ts';
-import { isSameServer } from '../sources/files/environment/same-server.ts';
 import { type RedisConf, readRedisConf } from '../sources/files/redis-conf/index.ts';
 import { lastLine, urlBySettings } from '../sources/files/redis-conf/server-url.ts';
 import { readMachine } from '../sources/probes/host/processes.ts';
 import type { Listener } from '../sources/probes/host/sockets.ts';
 import { openAny } from '../sources/probes/open-server.ts';
 import { unitOfProcess } from '../sources/probes/systemd/units.ts';
+import { appsOfServer } from './apps-of-server.ts';
 import { readProjectFiles } from './project/files.ts';
 import type { TargetRequest } from './request.ts';
 
@@ -45,18 +45,24 @@ export async function confTarget(typed: string, folder: string, signal: AbortSig
 
 /**
  * A server may get its password as an argument. So if its file has none, it gets the credentials that the project has
- * for its address, unless it lets us in without them.
+ * for any of its addresses, unless it lets us in without them.
  */
-export async function withProjectsLogin(target: Target, request: TargetRequest, signal: AbortSignal): Promise<Target> {
+export async function withProjectsLogin(
+  target: Target,
+  typed: string,
+  request: TargetRequest,
+  signal: AbortSignal,
+): Promise<Target> {
   if (target.credentials.password !== null || (await isOpen(target, signal))) return target;
+  const conf = await readRedisConf(resolve(request.project, typed));
+  const ports = [conf.setting('port') ?? '6379', conf.setting('tls-port')].map(Number);
   const { model } = await readProjectFiles(request, null, signal);
-  const apps = model.targets.flatMap(({ target: each, runs, variant }) =>
-    runs === 'host' && variant === null && each.fact.kind === 'server' && isSameServer(each.fact, target.fact)
-      ? each
-      : [],
-  );
-  // An app without a password shows that the default user needs none.
-  const app = apps.find(({ credentials }) => credentials.password === null) ?? apps[0];
+  const apps = appsOfServer(model, { ports, socket: conf.setting('unixsocket') ?? null });
+  // The default user goes first: it needs no password if an app has none, and the start adds the other users.
+  const app =
+    apps.find(({ credentials }) => credentials.password === null) ??
+    apps.find(({ credentials }) => (credentials.username ?? 'default') === 'default') ??
+    apps[0];
   if (app === undefined) return { ...target, fact: { ...target.fact, isLoginUnknown: true } };
   const { username, password } = app.fact;
   const own = { ...target, credentials: app.credentials, fact: { ...target.fact, username, password } };

@@ -90,7 +90,7 @@ async function namedOrDeclared(
       (await conf?.confTarget(text, request.project, signal)) ??
       parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
     const given = applyEnvironment(target, environment);
-    const whole = behindProxy(ownStack, (await conf?.withProjectsLogin(given, request, signal)) ?? given);
+    const whole = behindProxy(ownStack, (await conf?.withProjectsLogin(given, text, request, signal)) ?? given);
     // Not for the app's user: an app on this machine really can't follow the names that containers announce.
     const mayBeRendered = whole.credentials.username === 'admin' && whole.fact.addresses[0]?.host === '127.0.0.1';
     const rendered = mayBeRendered ? await import('./rendered-ports.ts') : null;

@@ -91,7 +91,8 @@ export function hasOurFiles(info: ReadonlyMap<string, string>, file: string): bo
 /** The default user as a server makes it, with `requirepass` if there is one. */
 function isPlain(rules: string, requirepass: string | undefined): boolean {
   const own = passwordsIn([requirepass ? `>${requirepass}` : 'nopass']);
-  return /^on .*~\* (&\* )?\+@all$/.test(rules) && (requirepass === undefined || passwordsIn(rules.split(' ')) === own);
+  const hasAllRights = /^on .*~\* .*\+@all$/.test(rules) && !/ (reset|db=)/.test(rules);
+  return hasAllRights && (requirepass === undefined || passwordsIn(rules.split(' ')) === own);
 }
 
 /** If we started it without its append-only file, its usual command would later load that file, out of date. */

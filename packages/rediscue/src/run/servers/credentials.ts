@@ -41,7 +41,7 @@ export function newPassword({ folder, project, target }: Run, user: string, sour
 }
 
 /** Letters and digits need no quotes in URLs, shells, YAML and redis.conf. */
-const makePassword = (): string => randomBytes(32).toString('hex');
+export const makePassword = (): string => randomBytes(32).toString('hex');
 
 function chosen(source: PasswordSource, project: string, { password }: Credentials): string {
   if (source === 'made') return makePassword();
@@ -63,9 +63,9 @@ export const newCredentials = (folder: string): Credentials[] =>
 
 const startFile = 'default-password';
 
-/** The password that a start gives the default user if the project has none for it. Empty: that user stays open. */
-export function makeStartPassword(folder: string, { isLocked }: { isLocked: boolean }): string {
-  if (startLogin(folder) === null) writePrivately(folder, startFile, isLocked ? makePassword() : '');
+/** Keeps the password that a start gives the default user, and returns the first one. Empty: that user stays open. */
+export function keepStartPassword(folder: string, password: string): string {
+  if (startLogin(folder) === null) writePrivately(folder, startFile, password);
   return startLogin(folder)?.password ?? '';
 }
 

@@ -61,6 +61,6 @@ export const replicationScenes: readonly Scene[] = [
   { command: 'run set-replica-password', on: ['sentinel', 'cluster'], prepare: lockReplicaOut, isPerServer: true },
   { command: ofReplica, on: ['pair'], prepare: lockReplicaOut, isPerServer: true },
   { command: ofReplica, situation: 'only copy', ...onlyCopy, exits: [0, 3] },
-  { command: `${ofReplica} --set accept-data-loss=yes`, ...onlyCopy },
+  { command: `${ofReplica} --set accept-data-loss=yes`, situation: 'only copy', ...onlyCopy },
   { command: 'run rotate-passwords', situation: 'only copy', ...onlyCopy, exits: [0, 3] },
 ];

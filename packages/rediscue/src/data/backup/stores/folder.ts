@@ -25,9 +25,10 @@ export function folderStore(root: string, isInProject = false): BackupStore {
   }
 
   const hidden = new Set<string>();
-  /** A folder that was there may be shared with other files. Names of one kind differ only from their date on. */
+  /** A folder that was there may be shared with other files. So may a folder with a name as usual as `archive`. */
   async function hide(name: string): Promise<void> {
-    const pattern = name.replace(/\/.*/, '').replace(/(?<=.)\d.*/, '*');
+    // Names of one kind differ only from their date on.
+    const pattern = /^(?:archive\/|drills\/)?[^/]*/.exec(name)?.[0].replace(/(?<=[^/])\d.*/, '*') ?? name;
     if (hidden.has(pattern)) return;
     hidden.add(pattern);
     if (isInProject && !existsSync(root)) await makeFolder(root).then(() => hideFolder(root));

@@ -4,10 +4,11 @@ import { RedisError } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
 import type { Result, State } from '../../plan/operation.ts';
 import { runs } from '../../servers/answers.ts';
-import { hashOf, makeStartPassword, startLogin } from '../../servers/credentials.ts';
+import { keepStartPassword, makePassword, startLogin } from '../../servers/credentials.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { untilLogged } from '../../servers/until-logged.ts';
 import { callManager } from './call-manager.ts';
+import { addOtherUsers, isDefaultUser, projectLogins, rulesFor } from './other-logins.ts';
 
 const flag = z.literal(true).exactOptional();
 /** See `HiddenStart`. Passwords are never part of a journal. */
@@ -21,14 +22,12 @@ export const HiddenSettings = z.object({
 });
 export type HiddenSettings = z.infer<typeof HiddenSettings>;
 
-/** Its old rights are unknown. These are what apps usually get. Many clients need INFO to connect. */
-const appRights = '~* &* +@all -@admin -@dangerous +info';
-
 /** Any bytes, as one word of a configuration. */
 const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;
 
 /** Starts a server. The credentials that its file lacks go through its standard input. */
 export async function startWith(
+  server: string,
   command: readonly string[],
   hidden: HiddenSettings | undefined,
   tools: Tools,
@@ -42,15 +41,21 @@ export async function startWith(
       why: "this start needs your app's password, and the target has none now",
       instead: 'Plan it again: rediscue run restart-redis',
     });
+  const others = (await projectLogins(server, tools)).filter(isDefaultUser);
+  // Another app of the project may log in without a password.
+  const needsNew = hidden.password && others.length === 0;
   // Never the password of the app's own user, which would get all rights with it.
-  const own =
-    [credentials, admin].find((each) => each?.password && (each.username ?? 'default') === 'default')?.password ??
+  const known =
+    [credentials, admin, ...others].find((each) => each?.password && isDefaultUser(each))?.password ??
     admin?.password ??
-    makeStartPassword(tools.folder, { isLocked: hidden.password === true });
+    (needsNew ? makePassword() : '');
+  const isKnown = [credentials, admin].some((each) => each?.password === known);
+  // An attempt that was interrupted may have started it with another one.
+  const own = isKnown ? known : keepStartPassword(tools.folder, known);
   const lines = [
     hidden.password && `requirepass ${escaped(own)}`,
     hidden.masterauth && `masterauth ${escaped(own)}`,
-    hidden.user && `user ${escaped(username ?? '')} on #${hashOf(password ?? '')} ${appRights}`,
+    hidden.user && `user ${escaped(username ?? '')} ${rulesFor(password ?? '').join(' ')}`,
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
 }
@@ -65,8 +70,10 @@ export async function finishStart(
   tools: Tools,
 ): Promise<Omit<Result, 'text'>> {
   const made = hidden?.password ? startLogin(tools.folder) : null;
-  const place = made && `The new password of the user default is in ${relative(tools.project, made.file)}.`;
+  const place = made?.password && `The password of the user default is in ${relative(tools.project, made.file)}.`;
   const warning = [hidden?.warning, place].filter(Boolean).join(' ') || null;
+  const lacking = hidden?.password || hidden?.user ? await addOtherUsers(name, tools) : [];
+  if (lacking.length > 0) return { warning, failure: `${name} lacks the user ${lacking.join(', ')} of your project` };
   if (!hidden?.log) return { warning };
   const server = await tools.server(name);
   const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);

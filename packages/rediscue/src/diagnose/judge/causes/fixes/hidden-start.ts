@@ -109,7 +109,7 @@ export function hiddenStartNotes(at: EndpointView): string[] {
   const { file, declaredPassword } = config;
   const { password, user, log } = hiddenStart(at) ?? {};
   const { username } = at.target.declared ?? {};
-  const whose = hasDefaultPassword(at) ? "your project's" : 'a new one';
+  const whose = hasDefaultPassword(at) ? "your project's" : "your project's or a new one";
   const hasLog = log || at.get('data')?.hiddenLog === 'newest';
   return [
     wouldIgnoreSnapshot(at) && `${at.subject} has \`appendonly\` on, and gets its snapshot as its append-only file.`,
@@ -124,6 +124,11 @@ export function hiddenStartNotes(at: EndpointView): string[] {
         'unknown: it may use all keys, but no @dangerous command, such as KEYS. To give it its own rights, ' +
         `add a \`user ${username}\` line there.`,
     'Any other arguments that it had are unknown, such as `maxmemory` or `masterauth`. Its usual command sets them.',
+    at.target.declared?.isLoginUnknown &&
+      !password &&
+      mayLackLogin(at) &&
+      !isLocked(at) &&
+      'It starts without a password, for this machine only. If it had one, set REDIS_PASSWORD to that first.',
     lastEvent(at, 'became-primary') && formerReplicaNote,
     declaredPassword?.is === 'other' &&
       `${declaredPassword.place.file} has another password than your app, which can't log in until they match.`,

@@ -17,6 +17,11 @@ export const examples: Examples = {
       files: { Dockerfile, '.dockerignore': 'secrets\n', ...secrets },
       says: 'copies deploy/compose/secrets into its image',
     },
+    {
+      name: 'an archive, and a Dockerfile in a folder of its own',
+      files: { 'docker/Dockerfile': Dockerfile, 'archive/timelines/20270101T000000000Z_0a1b2c-0a1b.json': '{}\n' },
+      says: 'copies archive/segments into its image',
+    },
     { name: 'the folder of runs', files: { Dockerfile, '.rediscue/runs/.gitignore': '*\n' }, says: '.rediscue' },
     {
       name: 'a compose service whose context is above its Dockerfile',
@@ -33,6 +38,7 @@ export const examples: Examples = {
       files: { Dockerfile, '.dockerignore': 'redis-backups/\n**/secrets\n', ...backups, ...secrets },
     },
     { name: 'all but the code is ignored', files: { Dockerfile, '.dockerignore': '*\n!src\n', ...backups } },
+    { name: 'an archive of something else', files: { Dockerfile, 'archive/timelines/1990.md': '# 1990\n' } },
     { name: 'only the code is copied', files: { Dockerfile: 'FROM node:26\nCOPY src src\n', ...backups } },
     { name: 'they are outside the context', files: { 'api/Dockerfile': Dockerfile, ...backups } },
   ],

@@ -5,7 +5,7 @@ import { isIgnoredBy } from './ignore-file.ts';
 /** By a file of each kind: what Rediscue has written around it, and what that holds. */
 const kinds = [
   [/^(.*\/)?redis_(?=[^/]+\/manifest\.json$)/, 'backups'],
-  [/^(.*\/)?archive(?=\/timelines\/)/, 'an archive'],
+  [/^(.*\/)?archive\/timelines(?=\/[\dTZ]+_[\da-f-]+\.json$)/, 'an archive'],
   [/^(.*\/)?deleted-keys(?=\/[^/]+\.resp$)/, 'deleted keys'],
 ] as const;
 
@@ -17,8 +17,9 @@ function findPrivate(files: Files, contexts: readonly string[]): Map<string, str
     if (files.kind(folder) === 'folder') found.set(folder, 'passwords and copies of data');
   for (const file of files.paths) {
     for (const [pattern, holds] of kinds) {
-      const path = pattern.exec(file)?.[0].replace(/redis_$/, 'redis_*');
-      if (path !== undefined) found.set(isOurs(dirname(path)) ? dirname(path) : path, holds);
+      const [own, store = '.'] = pattern.exec(file) ?? [];
+      const path = own?.replace(/redis_$/, 'redis_*').replace(/timelines$/, 'segments');
+      if (path !== undefined) found.set(isOurs(store) ? store.slice(0, -1) : path, holds);
     }
     if (basename(file) !== '.rediscue-render.json') continue;
     for (const folder of ['secrets', 'certificate'].map((name) => join(dirname(file), name)))
@@ -30,6 +31,10 @@ function findPrivate(files: Files, contexts: readonly string[]): Map<string, str
 
 const isWithin = (path: string, folder: string): boolean => !/^\.\.(\/|$)/.test(relative(folder, path));
 
+/** A folder `docker` has only Dockerfiles, for the code above it. */
+const usualContext = (dockerfile: string): string =>
+  dirname(dockerfile.replace(/(?<=^|\/)\.?docker\/.*/, 'Dockerfile'));
+
 /** Unlike those of git, Docker's patterns all begin at the context. */
 const anchored = (rules: string): string => rules.replaceAll(/^(!?)(?:\.?\/)?(?=[^#\s])/gm, '$1/');
 
@@ -38,7 +43,7 @@ export function privateInBuilds(programs: readonly Program[], files: Files): Dec
   const builds = programs.flatMap(({ format, dockerfile, copied = [] }) => {
     if (format !== 'dockerfile' || dockerfile === null) return [];
     const services = programs.filter((each) => each.format !== format && each.dockerfile === dockerfile);
-    const contexts = services.length > 0 ? services.map(({ folder }) => folder ?? '.') : [dirname(dockerfile)];
+    const contexts = services.length > 0 ? services.map(({ folder }) => folder ?? '.') : [usualContext(dockerfile)];
     return [...new Set(contexts)].map((context) => ({ dockerfile, context, copied }));
   });
   if (builds.length === 0) return [];
