@@ -179,8 +179,15 @@ async function logIn(
 }
 
 /** The app doesn't log in there, so every failed login in its log would be ours. */
-const isAnnouncedReplica = ({ context, endpoint, target }: Stage): boolean =>
-  context.get('learned', endpoint.subject, target.fact.name)?.as === 'replica';
+function isAnnouncedReplica({ context, endpoint, target }: Stage): boolean {
+  const learned = context.get('learned', endpoint.subject, target.fact.name);
+  if (learned?.as !== 'node') return learned?.as === 'replica';
+  const cluster = context.get('cluster', learned.by, target.fact.name);
+  return (cluster?.state === 'ok' ? cluster.value.nodes : []).some(
+    ({ role, host, hostname, port }) =>
+      role === 'replica' && port === endpoint.port && [host, hostname].includes(endpoint.host),
+  );
+}
 
 const nameAsker = (admin: Connection | null, { target }: Stage): string =>
   (admin && target.admin?.username) ?? 'default';
