@@ -12,13 +12,17 @@ export type Lockout =
 
 const takesAway = /^(off|reset\w*|nocommands|clearselectors|[-<!].*)$/i;
 
+/** `+@write -flushall` gives a user that lacks a category most of it. */
+const isNarrowedGrant = ([first = '', ...rest]: readonly string[]): boolean =>
+  /^\+@(?!all$)/.test(first) && rest.every((rule) => /^[-+]\w/.test(rule));
+
 /** Null: every client that works before this step still works after it. */
 export function lockoutBy(step: Step): Lockout | null {
   if (step.do !== 'command') return null;
   const [command, subcommand, name = '', ...rest] = step.words;
   if (command === 'ACL' && subcommand === 'DELUSER') return { by: 'rights', user: name, rules: ['off'] };
   if (command === 'ACL' && subcommand === 'SETUSER') {
-    if (!rest.some((rule) => takesAway.test(rule))) return null;
+    if (isNarrowedGrant(rest) || !rest.some((rule) => takesAway.test(rule))) return null;
     return step.secret ? { by: 'password', user: name } : { by: 'rights', user: name, rules: rest };
   }
   if (command !== 'CONFIG' || subcommand !== 'SET') return null;
