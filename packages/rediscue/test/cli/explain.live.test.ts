@@ -43,9 +43,9 @@ test('a password that a log has named is hidden in its other lines', async () =>
 });
 
 test.each([
-  ['lines', `${'x'.repeat(999)}\n`],
-  ['one line', 'x'.repeat(1000)],
-])('100 MB in %s are read with a heap of 48 MB', async (_, filler) => {
+  ['lines are read', `${'x'.repeat(999)}\n`, { errors: [{ id: 'connection/refused', count: 100 }] }],
+  ['one line are cut', 'x'.repeat(1000), { errors: [{ id: 'connection/refused', count: 33 }], cutLines: 1 }],
+])('100 MB in %s, with a heap of 48 MB', async (_, filler, expected) => {
   const [node = '', ...rest] = program;
   const child = spawn(node, ['--max-old-space-size=48', ...rest, 'explain', '--json'], { env: { HOME: world.folder } });
   world.defer(() => child.kill('SIGKILL'));
@@ -54,8 +54,7 @@ test.each([
   for (let index = 0; index < 100; index += 1)
     if (!child.stdin.write(`${megabyte} ${refused} `)) await once(child.stdin, 'drain');
   child.stdin.end();
-  const { errors } = Explanation.parse(JSON.parse((await printed).join('')));
-  expect(errors).toMatchObject([{ id: 'connection/refused', count: 100 }]);
+  expect(Explanation.parse(JSON.parse((await printed).join('')))).toMatchObject(expected);
 });
 
 test('the replies of a real server are in the table', async () => {

@@ -12,7 +12,7 @@ const kinds = [
 /** The paths of the project that have our secrets or data. One that ends in `*` is a pattern. */
 function findPrivate(files: Files, contexts: readonly string[]): Map<string, string> {
   const found = new Map<string, string>();
-  const isOurs = (folder: string) => folder !== '.' && files.text(join(folder, '.gitignore')) === '*\n';
+  const isOurs = (folder: string) => folder !== '.' && files.text(join(folder, '.gitignore'))?.trim() === '*';
   for (const folder of ['.', ...contexts].map((each) => join(each, '.rediscue')))
     if (files.kind(folder) === 'folder') found.set(folder, 'passwords and copies of data');
   for (const file of files.paths) {
