@@ -1,7 +1,9 @@
+import { resolve } from 'node:path';
 import { isExplained, linesFor } from '../../../diagnose/judge/causes/config/server-start.ts';
-import { storageOf, storingServer } from '../../acl/storage.ts';
+import { fileText, storingServer } from '../../acl/storage.ts';
 import { hasPublicFile } from '../../passwords/save.ts';
 import { type NotedStart, noteStart } from '../../saving/arguments.ts';
+import { linesNaming } from '../../saving/edit-lines.ts';
 import { resultOf, type SavingResult, save } from '../../saving/save.ts';
 import { primaryOf } from '../../servers/role.ts';
 import type { RunServer } from '../../servers/server.ts';
@@ -34,11 +36,18 @@ async function unsavedLogins(server: RunServer, noted: NotedStart): Promise<stri
   const { start, given } = noted;
   const user = start.values.get('masteruser') || 'default';
   if (user !== 'default') {
-    const isSaved = `user ${user}` in given || (await storageOf(await storingServer(server), user)).saved !== null;
-    return isSaved ? [] : [`user ${user}`];
+    const name = `user ${user}`;
+    return name in given || (await mayBeInFile(server, noted, name)) ? [] : [name];
   }
   if (!start.values.get('requirepass') || !isOnlyInMemory(noted, 'requirepass')) return [];
   // Both override `requirepass`.
   if (start.values.get('aclfile')) return ['user default'];
   return linesFor(start, 'user default').length > 0 ? ['requirepass', 'user default'] : ['requirepass'];
+}
+
+async function mayBeInFile(server: RunServer, { start }: NotedStart, name: string): Promise<boolean> {
+  const aclFile = start.values.get('aclfile');
+  if (!aclFile) return isExplained(start, name) !== false;
+  const text = await fileText(await storingServer(server), resolve('/', start.values.get('dir') ?? '', aclFile));
+  return text === null || linesNaming(text, name).length > 0;
 }
