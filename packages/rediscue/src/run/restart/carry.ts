@@ -60,8 +60,14 @@ export function isOpenedByMistake(line: string, started: string, start: PlannedS
   return !isPlanned(start, 'users') || (before.byHand !== undefined && mayHaveSetPassword(before.byHand));
 }
 
-/** Servers add these words by themselves, depending on their version and on where the user comes from. */
-export const rulesIn = (line: string): string => line.replace(/ (sanitize-payload|resetchannels|alldbs)\b/g, '');
+/**
+ * Servers add these words by themselves, depending on their version and on where the user comes from. Before 7.2, each
+ * process lists commands in an order of its own, which means nothing among those with the same sign.
+ */
+export const rulesIn = (line: string): string =>
+  line
+    .replace(/ (sanitize-payload|resetchannels|alldbs)\b/g, '')
+    .replace(/( \+[\w|.-]+)+|( -[\w|.-]+)+/g, (rules) => rules.split(' ').toSorted().join(' '));
 
 /** Our own user may be gone. These passwords are the server's own. */
 async function asDefaultUser({ server, container }: PlannedStart, live: Live, tools: Tools): Promise<RunServer | null> {
