@@ -5,7 +5,7 @@ import { gapErrors } from '../../data/backup/gap/errors.ts';
 import { sourceErrors } from '../../data/backup/sources/errors.ts';
 import { refusedCommandIn } from '../../data/group/missing-right.ts';
 import { runErrors } from '../contract/errors.ts';
-import { compareStart, keepingData, undoingStart } from '../guard/around-start/index.ts';
+import { compareStart, holdFailover, keepingData, undoingStart } from '../guard/around-start/index.ts';
 import { checkAhead, checkUndo, stepsToUndo } from '../guard/before.ts';
 import { watchSteps, writesLeftStopped } from '../guard/index.ts';
 import { watchLogins } from '../guard/logins/index.ts';
@@ -19,6 +19,7 @@ import type { Outcome, RunStart, StepRecord } from '../journal/records.ts';
 import { type BoundOperation, bind, describe, lossOf } from '../operations/bind.ts';
 import type { Json, Operation, Way } from '../plan/operation.ts';
 import { lastingCopies, removeExpired } from '../restart/copies.ts';
+import { FailoverHold } from '../restart/hold-failover.ts';
 import { ownCopies } from '../runners/data-files.ts';
 import type { Tools } from '../servers/tools.ts';
 import { hadNoEffect } from './no-effect.ts';
@@ -55,7 +56,7 @@ export async function perform(journal: Journal, tools: Tools, onStep: OnStep): P
   removeExpired(dirname(journal.folder));
   const seen: Verdict[] = [];
   const ending = await doSteps(journal, tools, onStep, seen);
-  seen.push({ harms: [], notes: await ownCopies(journal.folder) });
+  seen.push({ harms: [], notes: [...(await FailoverHold.endLeftOver(tools)), ...(await ownCopies(journal.folder))] });
   if (ending.outcome !== 'done') {
     const notes = [
       ...journal.record.steps.flatMap(({ warning }) => warning ?? []),
@@ -132,8 +133,10 @@ async function doSteps(
       }
       if (record.state === 'done') seen.push(await compareStart(inRun));
       if (record.state !== 'begun') continue;
+      await using hold = await holdFailover(inRun, seen);
       await using copies = await saveFirst(journal, operation, 'do', tools);
       const result = await keepingData(inRun, () => copies.around(() => step.do(record.saved, isResumed)));
+      hold?.endWhenSeen();
       const { text, data = null, failure = null, unsaved = null, warning = null } = result;
       const compared = await compareStart(inRun);
       seen.push(compared);
@@ -210,7 +213,8 @@ export interface Undone {
  */
 export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Promise<Undone> {
   const { objections, unchecked } = await checkUndo(journal.record, tools);
-  if (objections.length > 0) return { left: objections, isRefused: true, verdict: noVerdict };
+  if (objections.length > 0)
+    return { left: objections, isRefused: true, verdict: { harms: [], notes: await FailoverHold.endLeftOver(tools) } };
   rememberProject(tools.project, tools.environment);
   const open = stepsToUndo(journal.record);
   const operations = open.map(([, operation]) => operation);
@@ -241,10 +245,13 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
         const wasSaved = record.state === 'done' && record.unsaved === null;
         // A step that failed without an effect, perhaps for want of a copy, needs none to be undone.
         const hadEffect = record.state !== 'failed' || state?.is !== 'before';
+        const inRun = { journal, index, way: 'undo', tools } as const;
+        await using hold = await holdFailover(inRun, seen);
         await using copies = hadEffect ? await saveFirst(journal, operation, 'undo', tools) : null;
         const undoStep = step.undo.bind(null, record.saved);
         const back = () => copies?.around(undoStep) ?? undoStep();
-        const { result, verdict } = await undoingStart({ journal, index, way: 'undo', tools }, back);
+        const { result, verdict } = await undoingStart(inRun, back);
+        hold?.endWhenSeen();
         seen.push(verdict);
         const { text, failure = null, unsaved = null, warning = null, evictedKeys = 0 } = result;
         if (warning !== null) warnings.add(warning);
@@ -265,6 +272,7 @@ export async function undo(journal: Journal, tools: Tools, onStep: OnStep): Prom
       if (record.state === 'undone') onStep(index);
     }
   }
+  seen.push({ harms: [], notes: await FailoverHold.endLeftOver(tools) });
   seen.push({ harms: [], notes: [...warnings, ...(await ownCopies(journal.folder))] });
   if (tools.signal.aborted) return { left, isRefused: false, verdict: noVerdict };
   const verdict = allOf(...seen, await judge(), verdictAfter(notCopied));

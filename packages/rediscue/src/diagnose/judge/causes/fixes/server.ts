@@ -14,8 +14,10 @@ export function canRewrite(at: EndpointView): boolean | undefined {
   return undefined;
 }
 
+export const renderedIdent = 'rediscue-rendered';
+
 /** A server of `rediscue render`, whose start script builds its configuration again and gives it this name. */
-export const isRendered = (at: EndpointView): boolean => at.config('syslog-ident') === 'rediscue-rendered';
+export const isRendered = (at: EndpointView): boolean => at.config('syslog-ident') === renderedIdent;
 
 export const inRenderedStack = 'to `stack.directives` in rediscue.yaml, and render again';
 
