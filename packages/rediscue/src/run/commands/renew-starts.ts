@@ -19,7 +19,9 @@ export async function renewStarts(
   const changesRoles = operations.some(({ kind }) => kind === 'fail-over' || kind === 'replicate');
   const changesPassword = operations.some(({ kind }) => kind === 'set-passwords');
   const files = new Set(
-    Object.values(kept).flatMap(({ roleFile, mounted }) => (changesRoles ? roleFile : mounted) ?? []),
+    Object.values(kept).flatMap(
+      ({ roleFile, roleCommand, mounted }) => (changesRoles ? (roleFile ?? roleCommand?.file) : mounted) ?? [],
+    ),
   );
   if (!(changesRoles || changesPassword) || files.size === 0) return [];
   try {

@@ -91,10 +91,10 @@ interface CommandOption extends ServiceOptions {
   value: string;
 }
 
-const serviceIn = (yaml: ParsedYaml, service: string): Node =>
+export const serviceIn = (yaml: ParsedYaml, service: string): Node =>
   entry(entry(yaml.documents[0], 'services')?.value, service)?.value;
 
-function optionsNode(yaml: ParsedYaml, { service, variable }: ServiceOptions): Node {
+export function optionsNode(yaml: ParsedYaml, { service, variable }: ServiceOptions): Node {
   const node = entry(serviceIn(yaml, service), variable ? 'environment' : 'command')?.value;
   if (variable === undefined) return node;
   return isSeq(node)
@@ -105,7 +105,8 @@ function optionsNode(yaml: ParsedYaml, { service, variable }: ServiceOptions): N
 /** How a compose service gets an option. Null: it is written in a way that a person has to change. */
 export function commandOption(text: string, option: CommandOption): LineEdits | null {
   const yaml = parseYaml(text);
-  if (!isMap(serviceIn(yaml, option.service)) || !/^[\w.%-]+$/.test(option.value)) return null;
+  const plain = option.name === 'replicaof' ? /^[\w.:-]+ \d+$/ : /^[\w.%-]+$/;
+  if (!isMap(serviceIn(yaml, option.service)) || !plain.test(option.value)) return null;
   const node = optionsNode(yaml, option);
   const edits = node === undefined ? firstOption(yaml, option) : inCommand(yaml, node, option);
   return edits !== null && hasOption(withEdits(text, edits), option) ? edits : null;
@@ -147,9 +148,8 @@ function inCommand(yaml: ParsedYaml, command: Node, { name, value }: CommandOpti
   const source = sourceOf(yaml, beside);
   const at = lineAt(yaml, beside.range[0]);
   const quote = quoteOf(source);
-  const words = command.flow
-    ? [`${quote}--${name}${quote}`, `${quote}${value}${quote}`]
-    : [`--${name}`, `${quote}${value}${quote}`];
+  const values = value.split(' ').map((each) => `${quote}${each}${quote}`);
+  const words = [command.flow ? `${quote}--${name}${quote}` : `--${name}`, ...values];
   const all = first === undefined ? [source, ...words] : [...words, source];
   const { col } = yaml.lines.linePos(beside.range[0]);
   // The dash is two columns before its item.
@@ -205,5 +205,5 @@ function hasOption(text: string | null, { name, value, ...where }: CommandOption
   const isServer = (word = '') => /(redis|valkey)-server$/.test(word);
   const start = words.slice(0, at).findLast((word) => isServer(word) || /^[&|]+$|;$/.test(word));
   if (words.some((word) => isServer(word)) && !isServer(start)) return false;
-  return yaml.problems.length === 0 && at >= 0 && words[at + 1] === value;
+  return yaml.problems.length === 0 && at >= 0 && `${words.slice(at + 1).join(' ')} `.startsWith(`${value} `);
 }

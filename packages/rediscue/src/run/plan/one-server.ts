@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { plural } from '../../common/text/plural.ts';
 import { printable } from '../../common/text/printable.ts';
 import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
+import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
 import { isSentinel, isUsable } from '../../diagnose/judge/causes/live/reach.ts';
 import { byLastingNames, pastProxy } from '../../diagnose/judge/causes/live/topology.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
@@ -17,7 +18,7 @@ export function oneServer({ view, causes }: Situation, named: string | undefined
   const right = (name = servers[0]?.subject) =>
     name === undefined ? 'See what is wrong: rediscue diagnose' : `For example: rediscue run ${runbook} ${name}`;
   if (named !== undefined) {
-    const at = view.endpoint(named);
+    const at = view.endpoint(named) ?? servers.find((each) => runningContainer(each)?.name === named);
     if (at !== undefined) return pastProxy(at);
     throw runErrors.badParameter({ why: `${printable(named)} is not a server of ${view.name}`, right: right() });
   }

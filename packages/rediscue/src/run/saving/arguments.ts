@@ -7,6 +7,7 @@ import {
   comparable,
   fromArgument,
   isDeclaredOnce,
+  isWhole,
   optionsIn,
   type ServerStart,
 } from '../../diagnose/judge/causes/config/server-start.ts';
@@ -19,6 +20,7 @@ import type { RunServer } from '../servers/server.ts';
 import { replicaOption } from './left-to-do.ts';
 import { containerAddresses, roleFileOf } from './mounted-role.ts';
 import { aclFileOf, filesOf, otherReaders } from './readers.ts';
+import { findRoleCommand, type RoleCommand } from './role-command.ts';
 import { type RunningStart, runningStartOf } from './running-start.ts';
 
 // A hidden argument shows only as a value that the files don't explain, and a change ends that. So a run keeps what it
@@ -45,6 +47,8 @@ interface SeenStart {
   mounted?: string | undefined;
   /** The same, if we may write its role there. */
   roleFile?: string | undefined;
+  /** Its declared command, if its role has to be written there. */
+  roleCommand?: RoleCommand | undefined;
   containerAddresses?: string[];
   /** Its command is in a compose file of the project. */
   isService?: boolean;
@@ -63,6 +67,7 @@ function seenStart(at: EndpointView, project: string): SeenStart {
     mounted:
       start?.isPlain && start.lines?.length && start.options.every(({ name }) => name !== 'user') ? file : undefined,
     roleFile: roleFileOf(at, project),
+    roleCommand: findRoleCommand(at, project),
     containerAddresses: containerAddresses(at),
     isService: answeringService(at) !== null,
     command: commandOf(at),
@@ -77,7 +82,9 @@ function seenStart(at: EndpointView, project: string): SeenStart {
 export const seenStarts = ({ endpoints }: TargetView, project: string): SeenStarts =>
   Object.fromEntries(
     endpoints
-      .filter((at) => at.info('run_id') && (at.info('config_file') || replicaOption(at)))
+      .filter(
+        (at) => at.info('run_id') && (at.info('config_file') || replicaOption(at) || findRoleCommand(at, project)),
+      )
       .map((at) => [at.info('run_id'), seenStart(at, project)]),
   );
 
@@ -107,7 +114,7 @@ export function argumentsOf(start: ServerStart, runs: string | null): Arguments 
   }
   const earlier = (runs === null ? [] : (namesIn(runs) ?? []).map((id) => join(runs, id)))
     .flatMap((folder) => Object.entries(jsonIn<Arguments>(folder, fileFor(start)) ?? {}))
-    .filter(([name, { isSure }]) => isSure && !options.has(name));
+    .filter(([name, { isSure }]) => isSure && !options.has(name) && !isWhole(start, name));
   return { ...found, ...Object.fromEntries(earlier) };
 }
 

@@ -32,9 +32,15 @@ function editableFile(at: EndpointView, project: string): string | undefined {
 
 /** `primary`: `host port`, or empty for a primary. The run's folder gets the old file. False if it can't be written. */
 export function writeRole(file: string, primary: string, folder: string): boolean {
+  keepOriginal(file, folder);
+  return writeLines(file, linesSaying('replicaof', primary, false));
+}
+
+/** Copies a file to the run's folder before its first role is written. Returns what that copy has. */
+export function keepOriginal(file: string, folder: string): Buffer | null {
   const [before, copy] = [bytesOf(file), `before-role-${hashOf(file).slice(0, 8)}-${basename(file)}`];
   if (before !== null && !existsSync(join(folder, copy))) writePrivately(folder, copy, before);
-  return writeLines(file, linesSaying('replicaof', primary, false));
+  return bytesOf(join(folder, copy));
 }
 
 function writeLines(file: string, lines: readonly string[]): boolean {

@@ -17,14 +17,16 @@ export interface Unsaved {
   /** Both without a full stop. */
   why: string;
   todo: string;
+  /** What a restart does, if that says more than `why`. */
+  effect?: string;
   /** False: only a warning. */
   isSure: boolean;
   /** Other servers that read the file. */
   readers?: string[];
 }
 
-export const sentenceOf = ({ why, todo, isSure }: Unsaved): string =>
-  isSure ? `A restart undoes this: ${why}. ${todo}.` : `${why}. ${todo}.`;
+export const sentenceOf = ({ why, todo, isSure, effect }: Unsaved): string =>
+  `${effect ?? (isSure ? `A restart undoes this: ${why}` : why)}. ${todo}.`;
 
 const todoFor = (name: string, value: string): string =>
   name === 'replicaof' && value === ''

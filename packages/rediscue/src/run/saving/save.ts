@@ -52,7 +52,7 @@ export async function save(at: RunServer, names: readonly string[], folder: stri
     ...(users.length === 0 ? [] : await saveInAclFile(at, users, noted, folder)),
     ...(others.length === 0 ? [] : await saveInConf(at, others, noted, folder)),
   ];
-  if (noted.replicaOption && names.includes('replicaof') && values.get('replicaof') === '') {
+  if (noted.replicaOption && !noted.roleCommand && names.includes('replicaof') && values.get('replicaof') === '') {
     const role: Unsaved = {
       ...noted.replicaOption,
       name: 'replicaof',
@@ -77,7 +77,8 @@ async function saveInAclFile(at: RunServer, users: string[], noted: NotedStart, 
 async function saveInConf(at: RunServer, names: string[], noted: NotedStart, folder: string): Promise<Unsaved[]> {
   const { start } = noted;
   const valueFor = (name: string) => start.values.get(name) ?? '';
-  const argument = (name: string) => byArgument(at.name, noted, name, valueFor(name));
+  const argument = (name: string) =>
+    name === 'replicaof' && noted.roleCommand ? null : byArgument(at.name, noted, name, valueFor(name));
   if (noted.isShared && names.includes('replicaof') && valueFor('replicaof') !== '')
     return noted.given.replicaof && !argument('replicaof') ? [] : [bySharedFile(at.name, start, valueFor('replicaof'))];
   const { strangers = [] } = noted;

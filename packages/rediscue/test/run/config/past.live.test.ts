@@ -85,6 +85,20 @@ test('a failover stops for a role in an argument, unless it is temporary', async
   expect(String(await replica.call('ROLE'))).toMatch(/^master/);
 });
 
+test('after an emergency promotion, restart-redis leaves out the role in an argument', async () => {
+  const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
+  const replica = await startServer(world, asArgument(`replicaof 127.0.0.1 ${primary.port}`));
+  await expect.poll(async () => String(await replica.call('INFO')), { timeout: 30_000 }).toContain('link_status:up');
+  await primary.stop('SIGKILL');
+  const rediscue = commandsFor(replica);
+  expect(await rediscue('run promote-replica --set fenced=yes --yes')).toEqual(says(1, '`--replicaof`'));
+  expect(await rediscue('run restart-redis --yes')).toMatchObject({ status: 0 });
+  const stats = String(await replica.call('INFO', 'everything'));
+  await replica.call('SHUTDOWN', 'NOSAVE').catch(() => undefined);
+  expect(stats).toContain('role:master');
+  expect(stats).not.toContain('cmdstat_replicaof');
+});
+
 test.each([
   ['alone', {}],
   ['beside other arguments', asArgument('timeout 900')],

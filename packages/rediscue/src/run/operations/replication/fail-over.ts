@@ -17,7 +17,7 @@ import { leaseMs, WritePause } from '../../servers/write-pause.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { isHalfSaved, markSaving, repairHalfSaved, savingRoles, unmarkSaving } from './half-saved.ts';
-import { keepRole } from './keep-role.ts';
+import { keepRole, requireSavedUndo } from './keep-role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -74,10 +74,10 @@ export const failOver = defineOperation('fail-over', Input, {
   // The roles may have been exchanged, and not be saved yet.
   isRepeatable: true,
   do: ({ from, to, called }, tools) => exchange(from, to, tools, called && to),
-  undo: async ({ from, to, called }, tools) => ({
-    ...(await exchange(to, from, tools, called?.from)),
-    failure: await clientsLeftOn(to, tools),
-  }),
+  undo: async ({ from, to, called }, tools) => {
+    const result = await exchange(to, from, tools, called?.from);
+    return requireSavedUndo({ ...result, failure: await clientsLeftOn(to, tools) }, tools);
+  },
 });
 
 /** Makes a primary and its replica exchange their roles, and saves them. `called`: what `from` calls `to` then. */

@@ -2,9 +2,11 @@ import { resolve } from 'node:path';
 import { isExplained, linesFor } from '../../../diagnose/judge/causes/config/server-start.ts';
 import { fileText, storingServer } from '../../acl/storage.ts';
 import { hasPublicFile } from '../../passwords/save.ts';
-import { type NotedStart, noteStart } from '../../saving/arguments.ts';
+import type { Result } from '../../plan/operation.ts';
+import { keptStarts, type NotedStart, noteStart } from '../../saving/arguments.ts';
 import { linesNaming } from '../../saving/edit-lines.ts';
 import { resultOf, type SavingResult, save } from '../../saving/save.ts';
+import { saveInCommand } from '../../saving/save-in-command.ts';
 import { primaryOf } from '../../servers/role.ts';
 import type { RunServer } from '../../servers/server.ts';
 import type { Tools } from '../../servers/tools.ts';
@@ -16,8 +18,11 @@ export async function keepRole(server: RunServer, tools: Tools): Promise<SavingR
   const accepted = await unsavedLogins(server, noted);
   const needed = [...login.filter((name) => isOnlyInMemory(noted, name)), ...accepted];
   const isPublic = needed.length > 0 && (await hasPublicFile(server, tools));
-  const saving = await save(server, ['replicaof', ...login, ...accepted], tools.folder, isPublic);
-  const unsaved = saving.unsaved.filter(({ name }) => name === 'replicaof' || needed.includes(name));
+  const inFiles = await save(server, ['replicaof', ...login, ...accepted], tools.folder, isPublic);
+  const saving = await saveInCommand(server.name, noted, inFiles, tools);
+  const unsaved = saving.unsaved.filter(
+    ({ name }) => name === 'replicaof' || needed.includes(name) || !inFiles.hasFile,
+  );
   const role = unsaved.find(({ name, isSure }) => name === 'replicaof' && isSure);
   const why = saving.hasFile ? role?.why : 'it has no configuration file';
   return {
@@ -26,6 +31,16 @@ export async function keepRole(server: RunServer, tools: Tools): Promise<SavingR
     ...(saving.isManaged && { unsaved: null }),
     text: why === undefined ? '' : `. After a restart, ${server.name} has its old role again: ${why}`,
   };
+}
+
+/**
+ * An undo usually needn't save what its step couldn't. But since the step, somebody may have created a container from
+ * the edited compose file.
+ */
+export function requireSavedUndo(result: Result, { folder }: Tools): Result {
+  const hasService = Object.values(keptStarts(folder)).some(({ roleCommand }) => roleCommand?.by === 'service');
+  if (!hasService || !result.unsaved) return result;
+  return { ...result, unsaved: null, failure: [result.unsaved, result.failure].filter(Boolean).join(' ') };
 }
 
 const isOnlyInMemory = ({ start, given }: NotedStart, name: string): boolean =>

@@ -11,7 +11,7 @@ import { lockOutByUndo } from './app-login.ts';
 import { demote } from './clients.ts';
 import { exchange } from './fail-over.ts';
 import { isHalfSaved } from './half-saved.ts';
-import { keepRole } from './keep-role.ts';
+import { keepRole, requireSavedUndo } from './keep-role.ts';
 
 const Input = z.object({
   server: z.string(),
@@ -74,9 +74,9 @@ export const replicate = defineOperation('replicate', Input, {
     const hasNoPrimary = isReplica && (await primaryOf(await tools.server(server))) !== null;
     if (hasNoPrimary && !(await isHalfSaved(server, stopped, tools)))
       throw runErrors.notPossible({ why: `neither ${stopped} nor ${server} is the primary now`, instead: null });
-    if (isReplica) return exchange(server, stopped, tools);
+    if (isReplica) return requireSavedUndo(await exchange(server, stopped, tools), tools);
     const kept = await change(server, from, tools);
-    return { ...kept, text: `${server} is ${roleText(from)} again${kept.text}` };
+    return requireSavedUndo({ ...kept, text: `${server} is ${roleText(from)} again${kept.text}` }, tools);
   },
 });
 

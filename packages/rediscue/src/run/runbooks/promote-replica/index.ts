@@ -1,7 +1,9 @@
 import { replicaAtStart } from '../../../diagnose/judge/causes/config/next-starts.ts';
 import type { Operation } from '../../plan/operation.ts';
 import { defineRunbook, type Situation } from '../../plan/runbook.ts';
+import { inProject } from '../../saving/lasting.ts';
 import { diffFor, replicaOption } from '../../saving/left-to-do.ts';
+import { findRoleCommand } from '../../saving/role-command.ts';
 import { hostAndPort } from '../../servers/role.ts';
 import { inCluster } from './cluster.ts';
 import { compared, withClosedReplicas } from './compare.ts';
@@ -39,9 +41,17 @@ export const promoteReplica = defineRunbook({
       (await withSentinel(situation, given)) ??
       (await withoutSentinel(situation, given));
     const plan = await compared(promotion, given, situation);
-    return { ...plan, diff: plan.operations.flatMap((operation) => roleEdits(operation, situation)) };
+    const notes = [...(plan.notes ?? []), ...describeCommandEdits(situation)];
+    return { ...plan, notes, diff: plan.operations.flatMap((operation) => roleEdits(operation, situation)) };
   },
 });
+
+function describeCommandEdits({ view, project }: Situation): string[] {
+  const files = new Set(view.endpoints.flatMap((at) => findRoleCommand(at, project)?.file ?? []));
+  return [...files].map(
+    (file) => `To keep the new roles, the run changes \`--replicaof\` in ${inProject(file, project) ?? file}.`,
+  );
+}
 
 /** The edits for a server that becomes a primary, although each start makes it a replica. */
 function roleEdits({ kind, input }: Operation, { view, project }: Situation): string[] {
@@ -56,10 +66,13 @@ function roleEdits({ kind, input }: Operation, { view, project }: Situation): st
     (at) =>
       names.includes(at.subject) && (replicaOption(at) !== null || (replicaAtStart(at) && isReadOnly(at, project))),
   );
-  if (promoted === undefined) return [];
+  if (promoted === undefined || findRoleCommand(promoted, project)) return [];
   // Without a file for its new role, the old primary would start as a second one.
   const old = view.endpoints.find(
-    (at) => at.subject === from && (at.info('config_file') === '' || isReadOnly(at, project)),
+    (at) =>
+      at.subject === from &&
+      !findRoleCommand(at, project) &&
+      (at.info('config_file') === '' || isReadOnly(at, project)),
   );
   return [
     ...diffFor(promoted, 'replicaof', ''),

@@ -11,6 +11,7 @@ import type { Situation } from '../../plan/runbook.ts';
 import { argumentsOf } from '../../saving/arguments.ts';
 import { canEdit } from '../../saving/edit-lines.ts';
 import { roleFileOf } from '../../saving/mounted-role.ts';
+import { findRoleCommand } from '../../saving/role-command.ts';
 import { runningStartOf } from '../../saving/running-start.ts';
 
 /** Neither it nor we can write its role into its container's file. */
@@ -21,6 +22,7 @@ export const isReadOnly = (at: EndpointView, project: string): boolean =>
 
 /** Where a replica gets its role at each start, if a run can't change that. */
 async function findPin(at: EndpointView, name: string, { project, tools }: Situation): Promise<string | null> {
+  if (findRoleCommand(at, project) !== undefined) return null;
   const atStart = replicaAtStart(at);
   if (atStart?.from === 'option' || (atStart && isReadOnly(at, project)))
     return atStart.place ? placeText(atStart.place) : 'its start command';

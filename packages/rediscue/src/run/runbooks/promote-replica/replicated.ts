@@ -14,6 +14,7 @@ import { startAsReplica } from '../../operations/replication/start-as-replica.ts
 import type { Operation } from '../../plan/operation.ts';
 import type { Situation } from '../../plan/runbook.ts';
 import { roleFileOf } from '../../saving/mounted-role.ts';
+import { findRoleCommand } from '../../saving/role-command.ts';
 import { redisCliFor } from '../../servers/by-hand.ts';
 import { textsOf } from '../../servers/server.ts';
 import { sentinelTarget } from '../steps/sentinel-target.ts';
@@ -92,7 +93,7 @@ export async function withoutSentinel(situation: Situation, options: PromotionOp
   }
   const name = old?.subject ?? addressText(source);
   if (!isFenced && best.between === 0) refuseRunning(name, old, best.at);
-  if (isFenced && roleFileOf(best.at, situation.project) !== undefined)
+  if (isFenced && (roleFileOf(best.at, situation.project) ?? findRoleCommand(best.at, situation.project)))
     caveats.push(
       `${name} didn't answer, so its role isn't changed. If it starts again, it is a second primary. ` +
         'Add `replicaof` to its configuration first.',

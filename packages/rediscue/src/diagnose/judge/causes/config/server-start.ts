@@ -165,7 +165,7 @@ function isOwnChoice({ info, running }: ServerStart, name: string): boolean {
 }
 
 /** A script or a variable may add options to a command. Scripts of images add modules. */
-const isWhole = ({ command, file }: ServerStart, name: string): boolean =>
+export const isWhole = ({ command, file }: ServerStart, name: string): boolean =>
   command.join(' ').includes(basename(file)) && !/\$|--include/.test(command.join(' ')) && !/^loadm/.test(name);
 
 /** Whether an argument sets this. A server hides its arguments, so without its command this is deduced. */

@@ -58,9 +58,9 @@ export const serverWord = ({ target, subject }: EndpointView): string[] =>
   target.endpoints.length > 1 ? [subject] : [];
 
 /** A typed target is left out, because the runbook has to read the project's compose file. */
-export function recreating(at: EndpointView, isLast = true): ReturnType<typeof run> {
+export function recreating(at: EndpointView, isLast = true, server = serverWord(at)): ReturnType<typeof run> {
   const target = isOnlyRedis(at) ? [] : ['--target', at.target.name];
-  return run('rediscue', 'run', 'recreate-container', ...serverWord(at), ...target, ...yesUnless(isLast));
+  return run('rediscue', 'run', 'recreate-container', ...server, ...target, ...yesUnless(isLast));
 }
 
 /** `compose up` loses what Redis doesn't save at its stop, and what is on no volume. The runbook keeps both. */
