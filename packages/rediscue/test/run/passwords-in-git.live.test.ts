@@ -50,14 +50,13 @@ test.each(['run rotate-passwords', 'acl rotate --reconnect'])(
   },
 );
 
-test('an env file that git has not got yet is ignored, and the file of the server is named', async () => {
+test('an env file and a redis.conf that git has not got yet are ignored', async () => {
   const { port, configFile } = await startServer(world);
   folder = dirname(configFile);
   write('.env', `REDIS_URL=redis://127.0.0.1:${port}/0\n`);
   git('init', '-q');
-  for (const flag of ['--dry-run', '--yes'])
-    expect(await warnedOf('run', 'set-app-password', flag)).toEqual([basename(configFile)]);
-  expect(git('check-ignore', '.env')).toBe('.env\n');
+  for (const flag of ['--dry-run', '--yes']) expect(await warnedOf('run', 'set-app-password', flag)).toEqual([]);
+  expect(git('check-ignore', '.env', basename(configFile))).toBe(`.env\n${basename(configFile)}\n`);
 });
 
 test('there is no warning without a repository, and a broken one stops nothing', async () => {

@@ -22,6 +22,8 @@ test.each([
   [{ 'compose.yaml': 'services:\n  web:\n    build: .\n' }, '.rediscue\n'],
   [{ 'compose.yaml': 'services:\n  redis:\n    image: redis\n' }, null],
   [{ 'deploy/docker/web/Dockerfile': '' }, '.rediscue\n'],
+  [{ 'a/b/c/d/e/Dockerfile': '' }, '.rediscue\n'],
+  [{ 'deploy/compose.yaml': 'services:\n  web:\n    build:\n      context: ..\n' }, '.rediscue\n'],
   [{ 'compose.yaml': 'services: { web: { build: . } }\n' }, '.rediscue\n'],
   [{ '.dockerignore': '.rediscue\n!.*\n' }, '.rediscue\n!.*\n.rediscue\n'],
   [{ '.dockerignore': 'node_modules' }, 'node_modules\n.rediscue\n'],
@@ -32,6 +34,14 @@ test.each([
   const { read, hide } = projectWith(world, files);
   for (const name of ['.rediscue/runs', '.rediscue/watch']) hide(name);
   expect([read('.dockerignore'), read('.rediscue/runs/.gitignore')]).toEqual([rules, '*\n']);
+});
+
+test('a build is found behind any number of folders', async () => {
+  await using world = new World();
+  const others = Array.from({ length: 400 }, (_, index) => [`a${index}/notes.txt`, '']);
+  const { read, hide } = projectWith(world, { ...Object.fromEntries(others), 'z/web/Dockerfile': '' });
+  hide('.rediscue/runs');
+  expect(read('.dockerignore')).toBe('.rediscue\n');
 });
 
 test('every context above a folder gets a rule, in each of its ignore files', async () => {

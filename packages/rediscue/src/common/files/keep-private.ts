@@ -1,10 +1,12 @@
 // Keeps the secrets and data that we write out of `git add` and out of image builds. Where an ignore file can't be
 // written, the data counts more, and `audit` reports it.
 import { appendFileSync, existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { isSystemError } from '../errors/system-error.ts';
 import { keepOwner } from '../os/file-owner.ts';
 import { withSlashes } from '../os/windows.ts';
+import { distinct } from '../values/lists.ts';
+import { type Build, findBuilds, isBuildFile } from './builds.ts';
 import { bytesOf } from './bytes-of.ts';
 
 /** The contents of a `.gitignore` that keeps its whole folder out of `git add`. */
@@ -27,10 +29,36 @@ export function hideFiles(folder: string, pattern: string): void {
 export function hideFromBuilds(path: string): void {
   // One rule covers all of a project's state.
   const whole = resolve(path).replace(/(?<=[\\/]\.rediscue)[\\/].*/, '');
-  for (const context of foldersUpFrom(dirname(whole))) {
-    const rule = asRule(withSlashes(relative(context, whole)));
-    for (const name of ignoreFilesOf(context)) addRule(join(context, name), rule);
-  }
+  for (const build of findBuildsAround(whole)) hideFromBuild(whole, build);
+}
+
+/** All paths are absolute. False if the ignore file can't be written. */
+export const hideFromBuild = (path: string, { context, ignoreFile }: Pick<Build, 'context' | 'ignoreFile'>): boolean =>
+  addRule(ignoreFile, asRule(withSlashes(relative(context, path))));
+
+/** False if its `.gitignore` can't be written. */
+export const hideFromGit = (path: string): boolean =>
+  addRule(join(dirname(path), '.gitignore'), `/${asRule(basename(path))}`);
+
+/** The builds whose context has this path, with absolute paths. */
+export function findBuildsAround(path: string): Pick<Build, 'context' | 'ignoreFile'>[] {
+  const folders = foldersUpFrom(dirname(path));
+  const builds = folders.flatMap((folder) => {
+    const text = (file: string) => bytesOf(join(folder, file))?.toString() ?? null;
+    const paths = listBuildFiles(folder);
+    // An ignore file shows a build whose Dockerfile is somewhere else.
+    const others = paths
+      .filter((file) => /^\.\w+ignore$/.test(file))
+      .map((ignoreFile) => ({ context: '.', ignoreFile }));
+    return [...findBuilds({ paths, text }), ...others].flatMap(({ context, ignoreFile }) =>
+      // Older builders, and Docker beside Podman, read only the usual file.
+      [ignoreFile, join(context, '.dockerignore')].map((file) => ({
+        context: resolve(folder, context),
+        ignoreFile: resolve(folder, file),
+      })),
+    );
+  });
+  return distinct(builds.filter(({ context }) => folders.some((folder) => resolve(folder) === context)));
 }
 
 /** `?` stands for each character that means something else in a rule. */
@@ -47,38 +75,28 @@ function foldersUpFrom(folder: string): string[] {
   return isTop ? [folder] : [folder, ...foldersUpFrom(dirname(folder))];
 }
 
-const dockerfile = /^(.+\.)?(docker|container)file([.-].+)?$/i;
-const ignoreFile = /\.(docker|container)ignore$/;
-const search = { maxDepth: 3, maxFolders: 300 };
+/** Other people's code, and what tools keep for themselves. */
+const foreignFolder = /^(node_modules|vendor|venv|site-packages|\.(?!docker|devcontainer).*)$/;
 
-/** Paths from `folder`, the nearest first. */
-function filesBelow(folder: string, maxDepth: number): string[] {
+/** Paths from `folder`. Outside a repository, it may be a home folder, so only folders for Dockerfiles are entered. */
+function listBuildFiles(folder: string): string[] {
+  const isWhole = isRepository(folder);
   const files: string[] = [];
-  const waiting = [{ path: '', depth: 0 }];
-  for (const [index, { path, depth }] of waiting.entries()) {
-    if (index === search.maxFolders) break;
-    for (const entry of wherePossible(() => readdirSync(join(folder, path), { withFileTypes: true })) ?? [])
-      if (!entry.isDirectory()) files.push(join(path, entry.name));
-      else if (depth < maxDepth && !/^(node_modules|vendor|\.(?!docker|devcontainer).*)$/.test(entry.name))
-        waiting.push({ path: join(path, entry.name), depth: depth + 1 });
-  }
+  const waiting = ['.'];
+  for (const path of waiting)
+    for (const entry of wherePossible(() => readdirSync(join(folder, path), { withFileTypes: true })) ?? []) {
+      const inner = posix.join(path, entry.name);
+      if (!entry.isDirectory()) files.push(...(isBuildFile(entry.name) ? [inner] : []));
+      else if (isWhole ? !foreignFolder.test(entry.name) : /^\.?docker(\/|$)/.test(inner)) waiting.push(inner);
+    }
   return files;
 }
 
-/** Those that a build in this folder reads, with the usual one if it needs that. None if nothing is built here. */
-function ignoreFilesOf(folder: string): string[] {
-  // The root of a repository is also the context of `docker build -f docker/Dockerfile .`
-  const files = filesBelow(folder, isRepository(folder) ? search.maxDepth : 0);
-  // The one that is named after a Dockerfile replaces that of the context.
-  const existing = files.filter((file) => ignoreFile.test(file) && (!/[\\/]\./.test(file) || dirname(file) === '.'));
-  const isBuild = (file: string) =>
-    dockerfile.test(basename(file)) ||
-    (/^[^\\/]*compose.*\.ya?ml$/.test(file) && /\bbuild:/.test(String(bytesOf(join(folder, file)))));
-  return files.some(isBuild) ? [...new Set(['.dockerignore', ...existing])] : existing;
-}
-
-/** Unless the file has it, or a rule for a folder above it, and no later line may take that back. */
-function addRule(file: string, rule: string): void {
+/**
+ * Unless the file has it, or a rule for a folder above it, and no later line may take that back. False if it can't be
+ * written.
+ */
+function addRule(file: string, rule: string): boolean {
   const text = bytesOf(file)?.toString() ?? '';
   const plain = (line: string) =>
     line
@@ -86,10 +104,11 @@ function addRule(file: string, rule: string): void {
       .replace(/^(\*\*)?\//, '')
       .replace(/\/$/, '');
   const lines = text.split(/^!.*/m).at(-1)?.split('\n') ?? [];
-  if (lines.some((line) => plain(line) !== '' && `${plain(rule)}/`.startsWith(`${plain(line)}/`))) return;
+  if (lines.some((line) => plain(line) !== '' && `${plain(rule)}/`.startsWith(`${plain(line)}/`))) return true;
   const end = text.includes('\r\n') ? '\r\n' : '\n';
   wherePossible(() => appendFileSync(file, `${/(^|\n)$/.test(text) ? '' : end}${rule}${end}`));
   if (text === '') keepOwner(file);
+  return bytesOf(file)?.includes(`${rule}${end}`, Buffer.byteLength(text)) === true;
 }
 
 function wherePossible<Result>(work: () => Result): Result | undefined {

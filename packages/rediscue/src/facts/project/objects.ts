@@ -56,7 +56,13 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     isObvious: z.boolean(),
   }),
   /** A path with our secrets or data that this Dockerfile copies. `rule`: the line that its ignore file lacks. */
-  objectOf('private-in-build', { holds: z.string(), ignoreFile: z.string(), rule: z.string() }),
+  objectOf('private-in-build', {
+    holds: z.string(),
+    ignoreFile: z.string(),
+    rule: z.string(),
+    /** The rule alone would break the build or the app. */
+    isNeeded: z.literal(true).optional(),
+  }),
   /** A script that starts a server, and does what a cause looks for. */
   objectOf('start-script', {
     /** File with a password in it that the script prints. */

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { z } from 'zod';
 import { namedFields, RedisError } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
+import { hideSecrets, reportExposure } from '../passwords/files/hide-secrets.ts';
 import { commitWarnings, commitWarningText, configInProject, takesNoPassword } from '../passwords/files/in-git.ts';
 import { passwordsInFiles } from '../passwords/files/index.ts';
 import { askedDuring, saveOrEdit, unsavedText } from '../passwords/rotation/saved-by-hand.ts';
@@ -121,11 +122,17 @@ export const setPasswords = defineOperation('set-passwords', Input, {
     const unsaved = unsavedText(edits.filter(({ has }) => old === 'go' || has !== 'both'));
     // The project's file gets only the new one.
     const until = isLeftToProject && old === 'stay' ? ', the old one until it restarts' : text;
-    const inGit = await commitWarningText(await filesWithPassword(at, input, tools), tools);
+    const files = await filesWithPassword(at, input, tools);
+    const inImages = await hideSecrets(files, tools);
+    const exposure = reportExposure(
+      inImages,
+      await commitWarningText(files, tools),
+      readSaved(input, tools).requirepass === '',
+    );
     return {
       text: `${old === 'stay' ? 'both are' : 'only the new one is'} valid${until}${where}`,
-      unsaved: unsaved && `A restart undoes this: ${unsaved}`,
-      warning: [warning, inGit].filter(Boolean).join(' ') || null,
+      unsaved: [unsaved && `A restart undoes this: ${unsaved}`, exposure.unsaved].filter(Boolean).join(' ') || null,
+      warning: [warning, exposure.warning].filter(Boolean).join(' ') || null,
     };
   },
   foresee: async (input, tools, way) => {
@@ -140,9 +147,7 @@ export const setPasswords = defineOperation('set-passwords', Input, {
   ownServers: ({ server }) => [server],
   undo: async (input, tools) => {
     const at = await tools.server(input.server);
-    const { users, requirepass, masterauth }: Saved = JSON.parse(
-      readFileSync(join(tools.folder, savedAs(input)), 'utf8'),
-    );
+    const { users, requirepass, masterauth } = readSaved(input, tools);
     // Users that somebody has deleted since stay deleted.
     const present = await at.list('ACL', 'USERS');
     const changed = users.filter(({ name }) => present.includes(name));
@@ -178,6 +183,9 @@ async function filesWithPassword(at: RunServer, input: Input, tools: Tools): Pro
 }
 
 const savedAs = ({ server, old }: Input): string => `users-${encodeURIComponent(server)}-${old}.json`;
+
+const readSaved = (input: Input, { folder }: Tools): Saved =>
+  JSON.parse(readFileSync(join(folder, savedAs(input)), 'utf8'));
 
 /** `app`, `app and metrics`, `5 users`. */
 const listed = (users: readonly string[] | null): string =>

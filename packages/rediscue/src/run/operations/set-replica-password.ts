@@ -6,15 +6,18 @@ import { plural } from '../../common/text/plural.ts';
 import { poll } from '../../common/time/wait.ts';
 import { runErrors } from '../contract/errors.ts';
 import { onlyCopyOn, refuseOnlyCopy } from '../harms/only-copy.ts';
+import { hideSecrets } from '../passwords/files/hide-secrets.ts';
+import { configInProject } from '../passwords/files/in-git.ts';
 import { replicationPassword } from '../passwords/replication-password.ts';
 import { hasPublicFile } from '../passwords/save.ts';
 import { defineOperation } from '../plan/operation.ts';
 import { noteStart } from '../saving/arguments.ts';
-import { saveForStep } from '../saving/save.ts';
+import { type SavingResult, saveForStep } from '../saving/save.ts';
 import { unsavedAhead } from '../saving/warnings.ts';
 import { redisCli, redisCliWithPassword } from '../servers/by-hand.ts';
 import { askingPassword } from '../servers/credentials.ts';
 import { writePrivately } from '../servers/private-file.ts';
+import type { RunServer } from '../servers/server.ts';
 import type { Tools } from '../servers/tools.ts';
 
 const Input = z.object({
@@ -69,9 +72,7 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
       if (!input.mayDelete) await refuseOnlyCopy(input, tools);
       await noteStart(at, tools.folder);
       await at.call('CONFIG', 'SET', 'masterauth', password);
-      const { text, ...saved } = lasting
-        ? await saveForStep(at, ['masterauth'], tools.folder, await hasPublicFile(at, tools))
-        : { text: '' };
+      const { text, ...saved } = lasting ? await savePassword(at, tools) : { text: '' };
       const link = await linkOf(input, tools);
       if (link === 'down')
         return { text: '', failure: `${server} still has no link to ${primary}. See its log`, ...saved };
@@ -97,6 +98,13 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
     },
   },
 );
+
+async function savePassword(at: RunServer, tools: Tools): Promise<SavingResult> {
+  const isPublic = await hasPublicFile(at, tools);
+  const inImages = isPublic ? null : await hideSecrets(await configInProject(at, tools), tools);
+  const saved = await saveForStep(at, ['masterauth'], tools.folder, isPublic);
+  return { ...saved, unsaved: saved.unsaved ?? inImages };
+}
 
 const savedAs = ({ server }: Input): string => `masterauth-${encodeURIComponent(server)}`;
 

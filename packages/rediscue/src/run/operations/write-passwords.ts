@@ -7,6 +7,7 @@ import { keepOwner } from '../../common/os/file-owner.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { runErrors } from '../contract/errors.ts';
 import { SharedServer, serverPassword } from '../passwords/files/clients.ts';
+import { hideSecrets, reportExposure } from '../passwords/files/hide-secrets.ts';
 import { commitWarnings, commitWarningText } from '../passwords/files/in-git.ts';
 import { filesWith, othersText, passwordsInFiles } from '../passwords/files/index.ts';
 import { refuseTracked } from '../passwords/files/out-of-git.ts';
@@ -104,6 +105,8 @@ export const writePasswords = defineOperation('write-passwords', Input, {
   do: async (input, tools) => {
     const { source, restart, others = [], remarks = [] } = input;
     for (const { file, before, after } of savedFiles(tools)) write(tools, file, before, after);
+    // The restart may build an image.
+    const inImages = await hideSecrets(filesWithPassword(input), tools);
     await restarted(restart, tools);
     const files = savedFiles(tools).flatMap(({ file }) => (isIgnoreFile(file) ? [] : file));
     const have = files.length > 1 ? 'have' : 'has';
@@ -112,7 +115,7 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     const more = remarks.length === 0 ? '' : `. ${remarks.join(' ')}`;
     return {
       text: `${listed(files)} ${have} ${source === null ? 'no' : 'the new'} password${todo}${left}${more}`,
-      warning: await commitWarningText(filesWithPassword(input), tools),
+      ...reportExposure(inImages, await commitWarningText(filesWithPassword(input), tools), input.isFirst),
     };
   },
   check: async ({ source, users, staying = [] }, tools) => {

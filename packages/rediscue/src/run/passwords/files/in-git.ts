@@ -1,6 +1,7 @@
 import { realpath } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, relative, resolve, sep } from 'node:path';
 import { repositoryOf } from '../../../common/files/in-repository.ts';
+import { isSettingsFile } from '../../../common/names/settings-file.ts';
 import { findProgram } from '../../../common/os/find-program.ts';
 import type { Harm } from '../../plan/operation.ts';
 import { keptStarts } from '../../saving/arguments.ts';
@@ -12,13 +13,15 @@ export type GitTools = Pick<Tools, 'project' | 'program' | 'environment'>;
 const gitMs = 10_000;
 
 /** Warns of each file that gets a password, if a commit would include it. Paths are relative to the project. */
-export async function commitWarnings(files: readonly string[], tools: Tools): Promise<Harm[]> {
+export async function commitWarnings(files: readonly string[], tools: Tools, willHide = true): Promise<Harm[]> {
   const warnings: Harm[] = [];
   for (const file of files) {
     const state = await gitStateOf(file, tools);
     const reason =
       state !== 'unknown' ? "git doesn't ignore this file" : "git couldn't be asked whether it ignores this file";
-    if (state !== 'ignored')
+    // `hideSecrets` makes git ignore it.
+    const isHidden = state === 'untracked' && isSettingsFile(file) && willHide;
+    if (state !== 'ignored' && !isHidden)
       warnings.push({ why: `Don't commit ${file} with the new password in it: ${reason}`, unless: null });
   }
   return warnings;
@@ -26,7 +29,7 @@ export async function commitWarnings(files: readonly string[], tools: Tools): Pr
 
 /** The same for the result of a step. */
 export const commitWarningText = async (files: readonly string[], tools: Tools): Promise<string | null> =>
-  (await commitWarnings(files, tools)).map(({ why }) => `${why}.`).join(' ') || null;
+  (await commitWarnings(files, tools, false)).map(({ why }) => `${why}.`).join(' ') || null;
 
 /** The server's configuration file, if it is in the project. The server saves `requirepass` there as plain text. */
 export async function configInProject(at: RunServer, { project, folder }: Tools): Promise<string[]> {

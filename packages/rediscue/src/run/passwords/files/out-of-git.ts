@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path';
 import { bytesOf } from '../../../common/files/bytes-of.ts';
-import { isSourceCode } from '../../../common/names/source-code.ts';
+import { isEnvFile, isSettingsFile } from '../../../common/names/settings-file.ts';
 import { quoted } from '../../../common/text/quoted.ts';
 import type { ProgramFact } from '../../../facts/index.ts';
 import { envFileOf } from '../../../facts/project/compose-env-file.ts';
@@ -9,8 +9,6 @@ import type { PasswordChange } from './add-or-remove.ts';
 import { savedModel } from './clients.ts';
 import type { Draft } from './drafts.ts';
 import { type GitTools, gitStateOf } from './in-git.ts';
-
-const isEnvFile = (file: string): boolean => /(^|[/.])env(\.|$)/.test(file) && !isSourceCode(file);
 
 const formsOf = (password: string | null): string[] =>
   password ? [...new Set([password, encodeURIComponent(password)])] : [];
@@ -62,11 +60,10 @@ function envFileFor(file: string, service: ProgramFact): string | null {
 /** Why a file can't get the password, and the way on. `then`: what to do once that is out of the way. */
 export const trackedObstacle = (file: string, then = 'run this again'): { why: string; instead: string } => ({
   why: `git tracks ${file}, which would get the password`,
-  instead:
-    isEnvFile(file) || /\.(conf|acl)$/.test(file)
-      ? `Keep it on this machine only, and ${then}:\n` +
-        `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
-      : `Let it read the address from REDIS_URL, set that in a .env that git ignores, and ${then}.`,
+  instead: isSettingsFile(file)
+    ? `Keep it on this machine only, and ${then}:\n` +
+      `git rm --cached ${quoted(file)} && echo ${quoted(file)} >>.gitignore`
+    : `Let it read the address from REDIS_URL, set that in a .env that git ignores, and ${then}.`,
 });
 
 export function refuseTracked(files: readonly { tracked?: string | undefined }[]): void {

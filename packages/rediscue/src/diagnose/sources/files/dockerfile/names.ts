@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path/posix';
+import { dockerfileName } from '../../../../common/files/builds.ts';
 import { anyPattern } from '../../../../common/values/any-pattern.ts';
 import { isCopyName, isForeign, isTemplate, isTemplateName } from '../path-kinds.ts';
 
-const names = /^(?:(.+)\.)?(?:docker|container)file(?:[.-](.+))?$/i;
 /** Endings of names that aren't Dockerfiles: documents, other languages, ignore lists. */
 const others = anyPattern(
   /^(?:.*\.)?(?:md|txt|rst|html?|dockerignore|containerignore|j2|jinja2?|erb|ejs|hbs|mustache|in|m4|swp|tar|gz|lock)$/i,
@@ -16,7 +16,7 @@ const variants = anyPattern(
 
 /** `Dockerfile`, `api.Dockerfile`, `Dockerfile.dev`, `Containerfile`. */
 export function isDockerfile(path: string): boolean {
-  const match = names.exec(basename(path));
+  const match = dockerfileName.exec(basename(path));
   if (!match || isForeign(path) || isTemplate(path)) return false;
   return ![match[1], match[2]].some(
     (part) => part !== undefined && (others.test(part) || isTemplateName(part) || isCopyName(part)),
@@ -25,7 +25,7 @@ export function isDockerfile(path: string): boolean {
 
 /** The parts of the name before and after `Dockerfile`. */
 function partsOf(path: string): string[] {
-  const [, before, behind] = names.exec(basename(path)) ?? [];
+  const [, before, behind] = dockerfileName.exec(basename(path)) ?? [];
   return [before, behind].flatMap((part) => part?.split(/[.-]/) ?? []);
 }
 

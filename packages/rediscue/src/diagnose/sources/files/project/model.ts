@@ -183,7 +183,7 @@ function modelOf(
       ...startScripts(reading.programs, reading.configMaps),
       ...scriptAddresses(reading.programs, files),
       ...literalSecrets(reading.programs, reading.uses, files),
-      ...privateInBuilds(reading.programs, files),
+      ...privateInBuilds(reading, files),
       ...refused,
     ],
     problems,

@@ -1,6 +1,8 @@
 import { basename, dirname, join, relative } from 'node:path/posix';
-import type { DeclaredObject, Files, Program } from '../reading.ts';
-import { isIgnoredBy } from './ignore-file.ts';
+import { isSettingsFile } from '../../../../common/names/settings-file.ts';
+import { anyPattern } from '../../../../common/values/any-pattern.ts';
+import type { DeclaredObject, Files } from '../reading.ts';
+import { type BuildReading, listImageBuilds, needsFile, takesFile } from './image-builds.ts';
 
 /** By a file of each kind: what Rediscue has written around it, and what that holds. */
 const kinds = [
@@ -29,35 +31,29 @@ function findPrivate(files: Files, contexts: readonly string[]): Map<string, str
   return found;
 }
 
-const isWithin = (path: string, folder: string): boolean => !/^\.\.(\/|$)/.test(relative(folder, path));
-
-/** A folder `docker` has only Dockerfiles, for the code above it. */
-const usualContext = (dockerfile: string): string =>
-  dirname(dockerfile.replace(/(?<=^|\/)\.?docker\/.*/, 'Dockerfile'));
-
-/** Unlike those of git, Docker's patterns all begin at the context. */
-const anchored = (rules: string): string => rules.replaceAll(/^(!?)(?:\.?\/)?(?=[^#\s])/gm, '$1/');
+/** As Rediscue makes them, in a URL, a variable or a setting of Redis. */
+const madePassword = anyPattern(
+  /^[^#\n]*(?:redis|valkey)s?:\/\/[^\s:]*:[\da-f]{64}@/m,
+  /^[^#\n]*(?:(?:REDIS|VALKEY)\w*(?:PASS\w*|AUTH)=|(?:requirepass|masterauth) +)["']?[\da-f]{64}\b/m,
+);
 
 /** Our secrets and data that a Dockerfile copies into its image. */
-export function privateInBuilds(programs: readonly Program[], files: Files): DeclaredObject[] {
-  const builds = programs.flatMap(({ format, dockerfile, copied = [] }) => {
-    if (format !== 'dockerfile' || dockerfile === null) return [];
-    const services = programs.filter((each) => each.format !== format && each.dockerfile === dockerfile);
-    const contexts = services.length > 0 ? services.map(({ folder }) => folder ?? '.') : [usualContext(dockerfile)];
-    return [...new Set(contexts)].map((context) => ({ dockerfile, context, copied }));
-  });
+export function privateInBuilds(reading: BuildReading, files: Files): DeclaredObject[] {
+  const builds = listImageBuilds(reading, files);
   if (builds.length === 0) return [];
   const contexts = builds.map(({ context }) => context);
-  const found = [...findPrivate(files, contexts)];
-  return builds.flatMap(({ dockerfile, context, copied }) => {
-    const own = [`${dockerfile}.dockerignore`, join(context, '.containerignore')].find((file) => files.kind(file));
-    const ignoreFile = own ?? join(context, '.dockerignore');
-    const rules = anchored(files.text(ignoreFile) ?? '');
-    return found.flatMap(([path, holds]): DeclaredObject[] => {
-      const rule = relative(context, path);
-      const isCopied = copied.some(({ source }) => isWithin(path, join(context, source.replace(/^\*$/, '.'))));
-      if (!isCopied || isIgnoredBy(rules, `${rule.replace(/\*$/, 'backup_1')}/file`) === true) return [];
-      return [{ kind: 'private-in-build', name: path, place: { file: dockerfile }, data: { holds, ignoreFile, rule } }];
-    });
-  });
+  const found = findPrivate(files, contexts);
+  const withPassword = files.paths.filter((file) => isSettingsFile(file) && madePassword.test(files.text(file) ?? ''));
+  for (const file of withPassword) found.set(file, 'a password');
+  return builds.flatMap((build) =>
+    [...found].flatMap(([path, holds]): DeclaredObject[] => {
+      const { dockerfile, context, ignoreFile, image } = build;
+      const isFile = withPassword.includes(path);
+      const sources = (image.copied ?? []).map(({ source }) => source);
+      if (!takesFile(build, isFile ? path : `${path.replace(/\*$/, 'backup_1')}/file`, files, sources)) return [];
+      const isNeeded = isFile && needsFile(build, path, reading, files);
+      const data = { holds, ignoreFile, rule: relative(context, path), ...(isNeeded && { isNeeded }) };
+      return [{ kind: 'private-in-build', name: path, place: { file: dockerfile }, data }];
+    }),
+  );
 }

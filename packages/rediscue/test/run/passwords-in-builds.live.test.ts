@@ -1,0 +1,62 @@
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { startServer, World } from '../../../../testbed/index.ts';
+import { runCommand } from '../run.ts';
+
+const Dockerfile = 'FROM node:26\nCOPY . .\nCMD ["node", "app.js"]\n';
+const withDotenv = {
+  'package.json': '{ "dependencies": { "dotenv": "17.0.0", "ioredis": "5.0.0" } }\n',
+  'app.js': "require('dotenv').config();\nnew (require('ioredis'))(process.env.REDIS_URL);\n",
+};
+
+/** The project is in `app` below the folder of the server's redis.conf. */
+async function setPassword(world: World, files: Record<string, string>, app = '.') {
+  const { port, configFile } = await startServer(world);
+  const top = dirname(configFile);
+  const folder = join(top, app);
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${port}/0\nSHOP_KEY=abc\n`);
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(top, name), text);
+  world.run('git', ['init', '-q'], { cwd: top });
+  const run = (...args: string[]) =>
+    runCommand(world, args, { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+  const { status, stdout } = await run('run', 'set-app-password', '--yes');
+  const ignoreFile = join(top, '.dockerignore');
+  const rules = existsSync(ignoreFile) ? readFileSync(ignoreFile, 'utf8').split('\n') : [];
+  return { status, text: stdout.replaceAll(/\s+/g, ' '), rules, conf: basename(configFile), run };
+}
+
+test('a first password is kept out of a build that copies everything', async () => {
+  await using world = new World();
+  const { status, rules, conf, run } = await setPassword(world, { Dockerfile });
+  expect([status, rules]).toEqual([0, expect.arrayContaining(['.env', conf])]);
+  expect((await run('audit', '--json')).stdout).not.toContain('copies .env');
+});
+
+test('a build from a folder above the project counts', async () => {
+  await using world = new World();
+  expect(await setPassword(world, { Dockerfile }, 'api')).toMatchObject({
+    status: 0,
+    rules: expect.arrayContaining(['api/.env']),
+  });
+});
+
+test('an app that loads .env can do without it if compose passes it', async () => {
+  await using world = new World();
+  const compose = 'services:\n  web:\n    build: .\n    network_mode: host\n    env_file: .env\n';
+  const { rules } = await setPassword(world, { Dockerfile, ...withDotenv, 'compose.yaml': compose });
+  expect(rules).toContain('.env');
+});
+
+test.each([
+  ['names it', { Dockerfile: 'FROM node:26\nCOPY app.js .env ./\n' }],
+  ['matches it', { Dockerfile: 'FROM node:26\nCOPY .env* ./\n' }],
+  ['has an app that loads it', { Dockerfile, ...withDotenv }],
+])('an image that %s keeps .env, and the run and the audit fail', async (_, files) => {
+  await using world = new World();
+  const { status, text, rules, run } = await setPassword(world, files);
+  expect([status, rules.includes('.env')]).toEqual([1, false]);
+  expect(text).toContain('Dockerfile copies .env, which now has the password');
+  expect(await run('audit')).toMatchObject({ status: 1, stdout: expect.stringContaining('copies .env') });
+});
