@@ -164,6 +164,11 @@ async function edit(arranged: Arranged, home: string): Promise<Pasted> {
 /** A repair says what the damage has destroyed, and `--yes` doesn't accept that. A person does. */
 async function pasteAndAccept(printed: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
   const pasted = await paste(printed, arranged, folder);
+  // The writing app is connected. A person who has prepared it leaves out the check, as the screen says.
+  if (pasted.output.includes('Stopped: others may be connected')) {
+    const commands = printed.commands.map((line) => line.replaceAll(/[^&]*CLIENT LIST \| awk '[^']*' &&/g, ''));
+    return paste({ ...printed, commands }, arranged, folder);
+  }
   const accepting = /^If you accept that: ((?:sudo .*)?rediscue run repair-.*)/m.exec(pasted.output)?.[1];
   return accepting === undefined ? pasted : paste({ ...printed, commands: [accepting] }, arranged, folder);
 }

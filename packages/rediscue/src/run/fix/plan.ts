@@ -8,6 +8,7 @@ import { collide, edited } from '../../diagnose/judge/actions/edit.ts';
 import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
 import { type ChangedService, type ComposeModel, composeModelIn, noServices } from './compose-model.ts';
+import { guardPorts } from './ports-in-use.ts';
 import { sharedValue } from './shared-value.ts';
 import { type Unwritable, unwritableOf, unwritableText } from './unwritable.ts';
 
@@ -52,6 +53,7 @@ export async function planIn(report: Report, folder: string, environment: Contex
     (file) => bytesOf(join(folder, file)),
     compose,
     (edits) => unwritableOf(edits, folder),
+    await guardPorts(report),
   );
 }
 
@@ -64,6 +66,7 @@ export function planOf(
   read: (file: string) => Buffer | null,
   compose: ComposeModel,
   unwritableIn: (edits: readonly Edit[]) => Unwritable | null = () => null,
+  objectionTo: (edits: readonly Edit[]) => string | null = () => null,
 ): FixPlan {
   const files = new Map<string, FileChange>();
   const plan: FixPlan = { changes: [], causes: [], services: [], warnings: [], left: [] };
@@ -80,7 +83,7 @@ export function planOf(
     }
     // Two fixes of one line may be alternatives. The next diagnosis shows whether the second is still needed.
     if (edits.some((edit) => made.some((each) => collide(each, edit)))) continue;
-    const drafts = drafted(edits, files, read, compose);
+    const drafts = objectionTo(edits) ?? drafted(edits, files, read, compose);
     if (typeof drafts === 'string') {
       plan.left.push({ code: root.code, why: drafts });
       continue;

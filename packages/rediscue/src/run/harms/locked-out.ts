@@ -10,6 +10,7 @@ import { takeSample } from '../../redis/monitor.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { Situation } from '../plan/runbook.ts';
 import { type RunServer, RunServers } from '../servers/server.ts';
+import { findOtherApps } from './other-apps.ts';
 
 /** Long enough for an app that connects for each request, and is in use. */
 const watchMs = 3000;
@@ -59,22 +60,25 @@ export async function refuseProtectedMode(at: EndpointView, situation: Situation
 
 /**
  * Throws `run/not-possible` if a user's first password would lock out an app that doesn't get it. Those at `appHosts`
- * get it, and so does the app of this machine, which connects from where we do.
+ * get it, and so does the project's app on this machine, which connects from where we do.
  */
 export async function refuseFirstPassword(
   at: EndpointView,
   user: string,
   appHosts: readonly string[],
-  { tools }: Situation,
+  { tools, project }: Situation,
 ): Promise<void> {
   const clients = (await listClients(await tools.server(at.subject))) ?? [];
   const own = networkHosts(clients.filter(({ name }) => name === ownName).map(({ address }) => address));
   const apps = clients.filter((client) => isApplication(client) && (client.user || 'default') === user);
   const known = [...own, ...(at.value('clients')?.ownHosts ?? []), ...appHosts];
-  const hosts = networkHosts(apps.map(({ address }) => address)).filter((host) => !known.includes(host));
-  if (hosts.length === 0) return;
+  const addresses = apps.map(({ address }) => address);
+  const hosts = networkHosts(addresses).filter((host) => !known.includes(host));
+  const others = hosts.length > 0 ? [] : findOtherApps(addresses, project);
+  if (hosts.length + others.length === 0) return;
+  const who = hosts.length > 0 ? `the clients of ${at.subject} at ${someOf(hosts)}` : someOf(others);
   throw runErrors.notPossible({
-    why: `a password would lock out the clients of ${at.subject} at ${someOf(hosts)}, which Rediscue can't give it to`,
+    why: `a password would lock out ${who}, which Rediscue can't give it to`,
     instead: 'If you give them the password yourself, or want them locked out, add --set break-clients=yes.',
   });
 }

@@ -38,7 +38,7 @@ export const setAppPassword = defineRunbook({
       what: 'A file with the password. Default: Rediscue makes one.',
       example: 'redis-password.txt',
     },
-    'break-clients': { what: "yes: also if clients of other machines don't get the password.", example: 'yes' },
+    'break-clients': { what: "yes: also if other apps don't get the password.", example: 'yes' },
   },
   plan: async (situation, { file, 'break-clients': breaks }) => {
     const { target, project } = situation;

@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { can, eventually, namespace, projectFolder, startServer, World } from '../../../../../testbed/index.ts';
 import { runCommand } from '../../run.ts';
@@ -49,4 +51,38 @@ describe.runIf(can('namespaces'))('an open server', () => {
     const { run } = await openServer(world, 'while redis-cli -h $0 -p $1 INCR visits; do sleep 1; done');
     expect(await run(...protect)).toMatchObject(refused);
   });
+});
+
+/** A process in this folder that stays connected. */
+async function connectFrom(world: World, folder: string, server: Awaited<ReturnType<typeof startServer>>) {
+  const script = `require('net').connect(${server.port}, '127.0.0.1').resume().write('INCR visits\\r\\n')`;
+  world.spawn(process.execPath, ['-e', script], { cwd: folder });
+  await eventually('the client works', async () => (await server.call('GET', 'visits')) !== null);
+}
+
+test.runIf(process.platform === 'linux').each([
+  ['blog', 3],
+  ['shop', 0],
+])('a first password for shop, while an app of this machine runs in %s', async (app, status) => {
+  await using world = new World();
+  const server = await startServer(world);
+  const top = projectFolder(world, { 'shop/.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n`, 'blog/app.js': '' });
+  await connectFrom(world, join(top, app), server);
+  const answer = await runCommand(world, ['run', 'set-app-password', '--yes'], { folder: join(top, 'shop') });
+  expect([answer.status, /would\s+lock\s+out\s+node/.test(answer.stderr)]).toEqual([status, status === 3]);
+});
+
+test('audit --fix closes a published port only while nothing runs there', async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  const compose =
+    `services:\n  redis:\n    image: redis:8\n    ports:\n      - "${server.port}:6379"\n` +
+    '  web:\n    image: shop\n    environment:\n      REDIS_URL: redis://redis:6379\n';
+  const folder = projectFolder(world, { 'compose.yaml': compose });
+  const isClosed = () => readFileSync(join(folder, 'compose.yaml'), 'utf8').includes('127.0.0.1:');
+  const { stdout } = await runCommand(world, ['audit', '--fix', '--yes'], { folder });
+  expect([isClosed(), stdout]).toEqual([false, expect.stringMatching(/checks\s+its\s+clients/)]);
+  await server.stop();
+  await runCommand(world, ['audit', '--fix', '--yes'], { folder });
+  expect(isClosed()).toBe(true);
 });

@@ -47,7 +47,15 @@ interface LoginLine {
 /** One thing to do, as a value. `shell.ts` writes it for a shell, and `risk.ts` says what it may break. */
 export type Step =
   /** A command of Redis. `secret` is its last argument. */
-  | { do: 'command'; server: ServerAddress; words: readonly string[]; secret?: Secret; into?: Filters }
+  | {
+      do: 'command';
+      server: ServerAddress;
+      words: readonly string[];
+      secret?: Secret;
+      into?: Filters;
+      /** The later steps run only if its last filter succeeds. */
+      isNeeded?: true;
+    }
   | {
       do: 'run';
       argv: readonly string[];

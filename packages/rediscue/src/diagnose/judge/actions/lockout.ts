@@ -7,22 +7,21 @@ export type Lockout =
   | { by: 'password'; user: string }
   /** `rules` are those of ACL SETUSER. */
   | { by: 'rights'; user: string; rules: readonly string[] }
+  /** All users get what a file says. */
+  | { by: 'file' }
   /** `closesNetwork`: it refuses only the clients of other machines. */
   | { by: 'setting'; name: string; value: string; closesNetwork: boolean };
 
-const takesAway = /^(off|reset\w*|nocommands|clearselectors|[-<!].*)$/i;
-
-/** `+@write -flushall` gives a user that lacks a category most of it. */
-const isNarrowedGrant = ([first = '', ...rest]: readonly string[]): boolean =>
-  /^\+@(?!all$)/.test(first) && rest.every((rule) => /^[-+]\w/.test(rule));
+export const takesAway = (rule: string): boolean => /^(off|reset\w*|nocommands|clearselectors|[-<!].*)$/i.test(rule);
 
 /** Null: every client that works before this step still works after it. */
 export function lockoutBy(step: Step): Lockout | null {
   if (step.do !== 'command') return null;
   const [command, subcommand, name = '', ...rest] = step.words;
+  if (command === 'ACL' && subcommand === 'LOAD') return { by: 'file' };
   if (command === 'ACL' && subcommand === 'DELUSER') return { by: 'rights', user: name, rules: ['off'] };
   if (command === 'ACL' && subcommand === 'SETUSER') {
-    if (isNarrowedGrant(rest) || !rest.some((rule) => takesAway.test(rule))) return null;
+    if (!rest.some(takesAway)) return null;
     return step.secret ? { by: 'password', user: name } : { by: 'rights', user: name, rules: rest };
   }
   if (command !== 'CONFIG' || subcommand !== 'SET') return null;

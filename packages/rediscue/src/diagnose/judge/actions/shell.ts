@@ -23,7 +23,7 @@ export function shellLines(steps: readonly Step[], losesData = false, lineOf = s
     // A line that was pasted after `read` would be taken for the secret. After a copy, the original is overwritten.
     else if (isJoined) lines.push(`${lines.pop()} && ${full}`);
     else lines.push(full);
-    isJoined ||= isNew || step.do === 'keep' || (step.do === 'run' && step.isNeeded === true);
+    isJoined ||= isNew || step.do === 'keep' || 'isNeeded' in step;
   }
   return lines;
 }

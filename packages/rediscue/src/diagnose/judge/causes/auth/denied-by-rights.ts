@@ -1,7 +1,7 @@
 import type { CauseFinding, EndpointView } from '../define.ts';
 import { type Action, administer, fix } from '../fixes/index.ts';
 import { hurt, quoted } from '../live/index.ts';
-import { allow, denials, denialsText, isRepeated, userOf } from './acl-rules.ts';
+import { allow, denials, denialsText, isAllowed, isRepeated, userOf } from './acl-rules.ts';
 import { loggedDenials } from './logged-commands.ts';
 
 /** Any of these commands lets a user take over the server. */
@@ -107,7 +107,9 @@ export function deniedByRights(at: EndpointView): CauseFinding | null {
   const powerful = commands.filter((command) => administration.has(command));
   const harmless = commands.filter((command) => !powerful.includes(command));
   const allowed = lacksWrites(at, harmless) && write !== null ? ['@write'] : harmless;
-  const withheld = allowed.includes('@write') ? destructive.filter((each) => !commands.includes(each)) : [];
+  const acl = at.get('acl');
+  const isKept = (command: string) => commands.includes(command) || (acl && isAllowed(acl, 'command', command));
+  const withheld = allowed.includes('@write') ? destructive.filter((each) => !isKept(each)) : [];
   const denied = {
     select:
       `User ${user} may not run SELECT on ${at.subject}, so the application cannot use database ` +

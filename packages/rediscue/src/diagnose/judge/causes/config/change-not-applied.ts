@@ -1,3 +1,4 @@
+import { seenUser } from '../auth/acl-rules.ts';
 import { placeText, sourceText } from '../declared/places.ts';
 import {
   type CauseFinding,
@@ -11,6 +12,7 @@ import {
 } from '../define.ts';
 import {
   type Action,
+  addPassword,
   administer,
   changeUser,
   edit,
@@ -34,15 +36,21 @@ import { tooLittleMemoryText, withTooLittleMemory } from './too-little-memory.ts
 const passwordMarginMs = 200;
 
 /** Sets the new password without a restart. A `user` line in redis.conf is read only at the start. */
-function takeNewPassword(at: EndpointView, { file, line }: FilePlace, isOpen: boolean): Action {
+function takeNewPassword(at: EndpointView, { file, line }: FilePlace, isOpen: boolean): Action[] {
   const directive = at.get('configFile')?.directives.find(({ place }) => place.file === file && place.line === line);
-  if (directive === undefined) return fix('Reload the ACL file on the running server', administer(at, 'ACL', 'LOAD'));
   const user = at.target.declared?.username ?? 'default';
-  // The file has the password already.
-  const [step] = directive.name === 'requirepass' ? setPassword(at) : changeUser(at, user, ['on'], true);
+  // The file has the password already, so nothing is saved.
+  const [step] = directive?.name === 'requirepass' ? setPassword(at) : changeUser(at, user, ['on'], true);
   // The runbook logs in as the application, whose password only an open server accepts. And it creates no user.
   const more = isOpen && user === 'default' ? { runbook: 'set-app-password' } : {};
-  return fix(`Set the new password from ${file} on the running server`, step && step, more);
+  const replace =
+    directive === undefined
+      ? fix('Reload the ACL file on the running server', administer(at, 'ACL', 'LOAD'))
+      : fix(`Set the new password from ${file} on the running server`, step && step, more);
+  if (isOpen || seenUser(at)?.exists === false) return [replace];
+  const later = directive === undefined ? 'ACL LOAD' : 'a restart';
+  const title = `Accept the new password from ${file}, too. When all clients have it, ${later} removes the old one`;
+  return [fix(title, addPassword(at, user).slice(0, 1)), replace];
 }
 
 const restart = (at: EndpointView): Action =>
@@ -104,7 +112,7 @@ function passwordNotApplied(at: EndpointView): CauseFinding | null {
       `${isOpen ? 'no password' : 'the old password'}`,
     evidence: ['configFile', 'auth', 'process', 'target'],
     where: place,
-    remedies: [takeNewPassword(at, place, isOpen), restart(at)],
+    remedies: [...takeNewPassword(at, place, isOpen), restart(at)],
   };
 }
 

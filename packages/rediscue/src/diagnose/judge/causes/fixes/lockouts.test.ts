@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { localClients } from '../examples/parts.ts';
-import { finished, serverWith } from './runners/runners.fixture.ts';
+import { finished, inPod, serverWith } from './runners/runners.fixture.ts';
 import { changeUser, keepSettings, setPassword } from './server.ts';
 import { administer, fix } from './steps.ts';
 
@@ -26,4 +26,23 @@ test.each([
   const at = await serverWith(clients);
   const close = fix('Close', [administer(at, 'CONFIG', 'SET', 'protected-mode', 'yes'), keepSettings(at)]);
   expect(finished(at, close).commands).toEqual(commands);
+});
+
+test.each([
+  ['nobody has sent it', {}, /^redis-cli .*ACL SETUSER/],
+  ['somebody has sent it', { cmdstat_flushall: 'calls=3,usec=9' }, /^rediscue acl apply/],
+])('a grant that also takes a command away, if %s', async (_, info, command) => {
+  const at = await serverWith({ info: { value: { cmdstat_get: 'calls=1,usec=1', ...info } } });
+  expect(finished(at, fix('Grant', changeUser(at, 'default', ['+@write', '-flushall']))).commands[0]).toMatch(command);
+});
+
+test('a password in Kubernetes, and ACL LOAD, wait for a check of the clients', async () => {
+  const [inCluster, plain] = [await serverWith(inPod()), await serverWith({})];
+  expect(finished(inCluster, fix('Set it', setPassword(inCluster)))).toMatchObject({
+    title: expect.stringContaining('Give all clients the password first'),
+    commands: [expect.stringMatching(/CLIENT LIST \| awk .* && .*CONFIG SET requirepass/)],
+  });
+  expect(finished(plain, fix('Load', administer(plain, 'ACL', 'LOAD'))).commands).toEqual([
+    expect.stringMatching(/CLIENT LIST \| awk .* && .*ACL LOAD$/),
+  ]);
 });
