@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -112,16 +112,81 @@ test.each([
   fill();
   await kill();
   const urls = Object.entries(users).map(
-    ([name, own]) =>
-      `${name.toUpperCase()}_REDIS_URL=redis://${name}:${encodeURIComponent(own)}@localhost:${primary}\n`,
+    ([name, own]) => `${name.toUpperCase()}_REDIS_URL=redis://${name}:${encodeURIComponent(own)}@localhost:${primary}`,
   );
-  writeFileSync(join(project, '.env'), urls.join(''));
-  const words = ['run', 'restart-redis', ...target(), '--yes'];
-  const done = await runCommand(site.world, words, { folder: project, through: site.network.exec });
-  expect(done).toMatchObject({ status: 0 });
+  expect(await runWith(urls, 'run', 'restart-redis', ...target(), '--yes')).toMatchObject({ status: 0 });
   for (const [name, own] of Object.entries(users))
     expect(stranger('--user', name, '--pass', own, 'GET', 'order:1')).toBe('1');
   expect(stranger('GET', 'order:1')).toContain('NOAUTH');
+});
+
+/** Runs a command with these lines in the project's .env. */
+function runWith(lines: string[], ...words: string[]) {
+  writeFileSync(join(project, '.env'), `${lines.join('\n')}\n`);
+  return runCommand(site.world, words, { folder: project, through: site.network.exec });
+}
+
+test.each([
+  ['its file', ['bind 127.0.0.1'], []],
+  ['an argument', [], ['--bind', '127.0.0.1']],
+])('a server that %s binds gets no password of its neighbor on the same port', async (_, lines, args) => {
+  passwords[primary] = password;
+  await start(primary, lines, '--requirepass', password, ...args);
+  await runWith([`REDIS_URL=redis://:of-the-neighbor@127.0.0.2:${primary}`], 'keys', ...byFile());
+  expect(call(primary, 'INFO', 'errorstats')).not.toContain('WRONGPASS');
+  const own = `QUEUE_REDIS_URL=redis://:${encodeURIComponent(password)}@localhost:${primary}`;
+  const found = await runWith([`REDIS_URL=redis://:of-the-neighbor@127.0.0.2:${primary}`, own], 'keys', ...byFile());
+  expect(found).toMatchObject({ status: 0 });
+});
+
+test.each([
+  ['its file', () => byFile()],
+  ['the project', () => []],
+])("an app without a password doesn't open a server that is named by %s", async (_, target) => {
+  passwords[primary] = 'of-the-queue';
+  await start(primary, ['appendonly yes'], '--requirepass', 'of-the-queue');
+  fill();
+  await kill();
+  const urls = [`REDIS_URL=redis://127.0.0.1:${primary}`, `QUEUE_REDIS_URL=redis://:of-the-queue@127.0.0.1:${primary}`];
+  const done = await runWith(urls, 'run', 'restart-redis', ...target(), '--yes');
+  expect(done).toMatchObject({ status: 1, stdout: expect.stringMatching(/credentials\s+in\s+REDIS_URL/) });
+  expect(stranger('GET', 'order:1')).toContain('NOAUTH');
+  expect(call(primary, 'DBSIZE')).toBe('500');
+});
+
+test("an app's user is created although the run may not list users", async () => {
+  await start(primary, ['user default on nopass ~* +@all -acl']);
+  await kill();
+  const urls = ['app', 'jobs'].map(
+    (name) => `${name.toUpperCase()}_REDIS_URL=redis://${name}:of-${name}@127.0.0.1:${primary}`,
+  );
+  const done = await runWith(
+    urls,
+    'run',
+    'restart-redis',
+    '--target',
+    `redis://app:of-app@127.0.0.1:${primary}`,
+    '--yes',
+  );
+  expect(done).toMatchObject({ status: 0 });
+  expect(stranger('AUTH', 'jobs', 'of-jobs')).toBe('OK');
+});
+
+test('a new password that locks out an app of another project is reported, with a way on', async () => {
+  passwords[primary] = 'of-the-stranger';
+  await start(primary, ['appendonly yes', 'user app on >of-app ~* +@all'], '--requirepass', 'of-the-stranger');
+  fill();
+  await kill();
+  const loop = `while :; do redis-cli -p ${primary} GET order:1; sleep 2; done`;
+  const [program = '', ...words] = [...site.network.exec, 'sh', '-c', loop];
+  using _ = spawn(program, words, { env: { ...process.env, REDISCLI_AUTH: 'of-the-stranger' }, stdio: 'ignore' });
+  const urls = [`REDIS_URL=redis://app:of-app@127.0.0.1:${primary}`];
+  const first = await runWith(urls, 'run', 'restart-redis', '--yes');
+  expect(first).toMatchObject({ status: 1, stdout: expect.stringContaining('OTHER_REDIS_URL') });
+  expect(await runWith(urls, 'undo', '--yes')).toMatchObject({ status: 0 });
+  urls.push(`OTHER_REDIS_URL=redis://:of-the-stranger@127.0.0.1:${primary}`);
+  expect(await runWith(urls, 'run', 'restart-redis', '--yes')).toMatchObject({ status: 0 });
+  expect(call(primary, 'DBSIZE')).toBe('500');
 });
 
 test("a start by its file uses the project's password, and asks if the server would be open to others", async () => {

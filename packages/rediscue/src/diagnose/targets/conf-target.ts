@@ -15,7 +15,7 @@ import { readMachine } from '../sources/probes/host/processes.ts';
 import type { Listener } from '../sources/probes/host/sockets.ts';
 import { openAny } from '../sources/probes/open-server.ts';
 import { unitOfProcess } from '../sources/probes/systemd/units.ts';
-import { appsOfServer } from './apps-of-server.ts';
+import { appsOfServer, hasNoPassword, isDefaultUser } from './apps-of-server.ts';
 import { readProjectFiles } from './project/files.ts';
 import type { TargetRequest } from './request.ts';
 
@@ -55,14 +55,11 @@ export async function withProjectsLogin(
 ): Promise<Target> {
   if (target.credentials.password !== null || (await isOpen(target, signal))) return target;
   const conf = await readRedisConf(resolve(request.project, typed));
-  const ports = [conf.setting('port') ?? '6379', conf.setting('tls-port')].map(Number);
   const { model } = await readProjectFiles(request, null, signal);
-  const apps = appsOfServer(model, { ports, socket: conf.setting('unixsocket') ?? null });
-  // The default user goes first: it needs no password if an app has none, and the start adds the other users.
-  const app =
-    apps.find(({ credentials }) => credentials.password === null) ??
-    apps.find(({ credentials }) => (credentials.username ?? 'default') === 'default') ??
-    apps[0];
+  const apps = appsOfServer(model, conf).filter((each) => each.target.credentials.password || hasNoPassword(each));
+  // The default user goes first, because the start adds the others. Its password outweighs an app that has none.
+  const ofDefault = apps.filter(({ target }) => isDefaultUser(target.credentials));
+  const app = (ofDefault.find((each) => !hasNoPassword(each)) ?? ofDefault[0] ?? apps[0])?.target;
   if (app === undefined) return { ...target, fact: { ...target.fact, isLoginUnknown: true } };
   const { username, password } = app.fact;
   const own = { ...target, credentials: app.credentials, fact: { ...target.fact, username, password } };

@@ -50,7 +50,7 @@ export const loadData = defineOperation('load-data', Input, {
   loses: lossByStart,
   observe: ({ server, hidden }, tools) => stateOfStart(server, hidden, tools),
   do: async ({ server, start, seconds, hidden, loads }, tools) => {
-    if (!(await runs(server, tools))) await startWith(server, start, hidden, tools);
+    if (!(await runs(server, tools))) await startWith(start, hidden, tools);
     const [program = ''] = start;
     const limitMs = Math.max(shutdownMs, seconds * slowest * 1000);
     const running = await tools.server(server, limitMs);

@@ -29,6 +29,8 @@ export interface PlannedStart {
   files?: { folder: string; names: DataNames };
   /** It loads its snapshot, and then writes a new append-only file. */
   replacesLog?: boolean;
+  /** Its configuration, if it may have had other credentials as arguments. */
+  loginFile?: string;
   mayDelete?: boolean;
   mayLockOut?: boolean;
 }

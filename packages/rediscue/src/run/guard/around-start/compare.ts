@@ -18,6 +18,7 @@ import { steadily } from '../../servers/steadily.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { changesPasswords } from '../logins/after-stop.ts';
 import { compareKeys, compareWithFiles, type DataAnswer, newestCopy } from './lost-data.ts';
+import { findRefusedApps } from './refused-apps.ts';
 import { refusedClients } from './refused-clients.ts';
 import { differencesAfter, versionIn } from './settings-and-users.ts';
 import { missingWorkers } from './workers.ts';
@@ -99,6 +100,10 @@ export async function compare(
       live === null ? 'See why: rediscue diagnose' : `To let it in again: rediscue undo ${journal.record.id}`;
     verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
   }
+  if (verdict.harms.length === 0)
+    await ask('whether all your apps can log in', async () =>
+      verdict.harms.push(...(await findRefusedApps(start, tools))),
+    );
   // A run that changes passwords checks the logins after its last step.
   if (!start.mayLockOut && !changesPasswords(journal.record) && verdict.harms.length === 0)
     await askServer('whether your app logs in again', async (at) => {

@@ -10,6 +10,7 @@ import type { Verdict } from '../../harms/verdict.ts';
 import { readableRuns, runsOf } from '../../journal/records.ts';
 import type { PlannedStart } from '../../plan/start.ts';
 import { EngineClient } from '../../runners/containers/engine-client.ts';
+import { startLogin } from '../../servers/credentials.ts';
 import type { RunServer } from '../../servers/server.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { connectionsOf, readMark } from '../../servers/user-connections.ts';
@@ -79,6 +80,8 @@ export async function refusedClients(
   const samples = [first];
   const logins = () => loginsIn(samples, null);
   const awaited = tools.target.credentials.password === null ? 0 : hosts.length;
+  // The start of a dead server has chosen it. Apps that we don't know may need another one.
+  const hasOtherPassword = Boolean(startLogin(tools.folder)?.password);
   const areBack = () => logins().filter(({ is }) => is === 'accepted').length >= awaited;
   const times: number[] = [];
   const goOn = () => (times.at(-1) ?? 0) - (times[0] ?? 0) >= 1000;
@@ -88,7 +91,7 @@ export async function refusedClients(
     if (now === null) return true;
     samples.push(now);
     if (refusalsIn(last, now, check) > 0) times.push(now.at);
-    const hasWaited = areBack() || now.at - first.at > returnMs;
+    const hasWaited = (areBack() && !hasOtherPassword) || now.at - first.at > returnMs;
     return goOn() || (hasWaited && now.at - (times.at(-1) ?? refusedAtStart) > quietMs);
   };
   tools.progress('Waiting for your app to log in again');
@@ -109,10 +112,13 @@ export async function refusedClients(
   const missing = hosts.filter((host) => !withState('accepted').includes(host));
   const refused = [...new Set(withState('refused').filter((host) => hosts.includes(host)))];
   const who = refused.length > 0 ? refused : [...new Set(missing)];
-  const advice =
+  const usualAdvice =
     awaited > 0 && areBack()
       ? 'As many connections as before have logged in again, so it may be another client. See ACL LOG.'
       : 'Restart your app, so that it reads the current password.';
+  const advice = hasOtherPassword
+    ? "Run `rediscue undo`, add that client's URL to .env as OTHER_REDIS_URL, and start the server again."
+    : usualAdvice;
   const summary =
     `${at.name} keeps refusing ${who.length === 0 ? 'a client' : `clients from ${listed(who)}`} since its start, ` +
     `for a missing or wrong password. ${advice}`;

@@ -116,11 +116,11 @@ async function notUp(folder: string, { signal }: Tools): Promise<string | null> 
   return isUp ? null : (status.problems[0] ?? 'it is not healthy yet');
 }
 
-async function start({ server, by, hidden }: z.infer<typeof Input>, tools: Tools): Promise<void> {
+async function start({ by, hidden }: z.infer<typeof Input>, tools: Tools): Promise<void> {
   if (by.kind === 'stack') {
     writeWanted(by.folder, { ...readWanted(by.folder), state: 'up' });
     await ensureSupervisor(by.folder, tools.signal);
-  } else await startWith(server, by.kind === 'systemd' ? systemctlFor(by, 'start') : by.argv, hidden, tools);
+  } else await startWith(by.kind === 'systemd' ? systemctlFor(by, 'start') : by.argv, hidden, tools);
 }
 
 function commandFor(by: By): string {

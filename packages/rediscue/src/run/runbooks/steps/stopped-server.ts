@@ -9,6 +9,7 @@ import {
   fileWithoutLog,
   hiddenStart,
   hiddenStartNotes,
+  mayLackLogin,
   mayStartOpen,
   replicaWithoutPassword,
 } from '../../../diagnose/judge/causes/fixes/hidden-start.ts';
@@ -219,7 +220,8 @@ export function beyondFile(at: EndpointView): { hidden?: HiddenSettings } {
         `If it had none, set REDIS_URL to redis://${at.subject}, and run this again.`,
     });
   const warning = hiddenStartNotes(at).join(' ');
-  return warning === '' ? {} : { hidden: { ...hiddenStart(at), warning } };
+  const config = mayLackLogin(at) ? at.get('configFile')?.file : undefined;
+  return warning === '' ? {} : { hidden: { ...hiddenStart(at), ...(config && { file: config }), warning } };
 }
 
 /** What a person has to know about the start. */

@@ -141,7 +141,7 @@ type StartInput = {
   server: string | null;
   replicas?: readonly string[];
   data?: StartData;
-  hidden?: { log?: true };
+  hidden?: { log?: true; file?: string };
   log?: string | null;
   unit?: PlannedStart['unit'];
   engine?: string;
@@ -155,6 +155,7 @@ export function lossByStart(input: StartInput, way: Way): Loss {
     ...(data && { files: data }),
     ...(log && { log }),
     ...(unit && { unit }),
+    ...(hidden?.file && { loginFile: hidden.file }),
     ...(engine && id && { container: { engine, id } }),
   };
   if (way === 'do')

@@ -1,14 +1,16 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
+import type { DeclaredTarget } from '../../../diagnose/sources/files/project/index.ts';
+import { hasNoPassword, isDefaultUser } from '../../../diagnose/targets/apps-of-server.ts';
 import { RedisError } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
 import type { Result, State } from '../../plan/operation.ts';
 import { runs } from '../../servers/answers.ts';
-import { keepStartPassword, makePassword, startLogin } from '../../servers/credentials.ts';
+import { hashOf, keepStartPassword, makePassword, startLogin } from '../../servers/credentials.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { untilLogged } from '../../servers/until-logged.ts';
 import { callManager } from './call-manager.ts';
-import { addOtherUsers, isDefaultUser, projectLogins, rulesFor } from './other-logins.ts';
+import { readLogins } from './project-logins.ts';
 
 const flag = z.literal(true).exactOptional();
 /** See `HiddenStart`. Passwords are never part of a journal. */
@@ -17,6 +19,8 @@ export const HiddenSettings = z.object({
   masterauth: flag,
   user: flag,
   log: flag,
+  /** Its configuration, if that may lack credentials. */
+  file: z.string().exactOptional(),
   /** How to make it last. */
   warning: z.string().exactOptional(),
 });
@@ -25,45 +29,54 @@ export type HiddenSettings = z.infer<typeof HiddenSettings>;
 /** Any bytes, as one word of a configuration. */
 const escaped = (text: string): string => `"${Buffer.from(text).toString('hex').replace(/../g, '\\x$&')}"`;
 
+/** Its old rights are unknown. These are what apps usually get. Many clients need INFO to connect. */
+const appRights = '~* &* +@all -@admin -@dangerous +info';
+
 /** Starts a server. The credentials that its file lacks go through its standard input. */
 export async function startWith(
-  server: string,
   command: readonly string[],
   hidden: HiddenSettings | undefined,
   tools: Tools,
 ): Promise<void> {
   const argv = hidden?.log ? [...command, '--appendonly', 'no'] : command;
   if (!hidden?.password && !hidden?.user) return callManager(argv, tools);
-  const { credentials, admin } = tools.target;
-  const { username, password } = credentials;
-  if (hidden.user && !password)
+  const { credentials } = tools.target;
+  if (hidden.user && !credentials.password)
     throw runErrors.notPossible({
       why: "this start needs your app's password, and the target has none now",
       instead: 'Plan it again: rediscue run restart-redis',
     });
-  const others = (await projectLogins(server, tools)).filter(isDefaultUser);
-  // Another app of the project may log in without a password.
-  const needsNew = hidden.password && others.length === 0;
-  // Never the password of the app's own user, which would get all rights with it.
-  const known =
-    [credentials, admin, ...others].find((each) => each?.password && isDefaultUser(each))?.password ??
-    admin?.password ??
-    (needsNew ? makePassword() : '');
-  const isKnown = [credentials, admin].some((each) => each?.password === known);
-  // An attempt that was interrupted may have started it with another one.
-  const own = isKnown ? known : keepStartPassword(tools.folder, known);
+  const { apps, inFile } = await readLogins(hidden.file, tools);
+  const logins = [...(hidden.user ? [credentials] : []), ...apps.map(({ target }) => target.credentials)];
+  // A server doesn't start if it gets a user twice.
+  const lacking = logins.filter(
+    (each) => each.password && !isDefaultUser(each) && !inFile.includes(each.username ?? ''),
+  );
+  const users = new Map(lacking.toReversed().map(({ username, password }) => [username ?? '', password ?? '']));
+  const own = hidden.password ? chooseDefaultPassword(apps, tools) : '';
   const lines = [
     hidden.password && `requirepass ${escaped(own)}`,
     hidden.masterauth && `masterauth ${escaped(own)}`,
-    hidden.user && `user ${escaped(username ?? '')} ${rulesFor(password ?? '').join(' ')}`,
+    ...Array.from(users, ([name, password]) => `user ${escaped(name)} on #${hashOf(password)} ${appRights}`),
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
 }
 
-/**
- * Turns the append-only file on after a start from a newer snapshot: the server's usual command would load the old one.
- * If that fails, the server keeps running.
- */
+/** Never the password of an app's own user, which would get all rights with it. Empty: an app needs it to stay open. */
+function chooseDefaultPassword(
+  apps: readonly DeclaredTarget[],
+  { target: { credentials, admin }, folder }: Tools,
+): string {
+  const logins = [credentials, admin, ...apps.map(({ target }) => target.credentials)];
+  const known =
+    logins.find((each) => each?.password && isDefaultUser(each))?.password ??
+    admin?.password ??
+    (apps.some(hasNoPassword) ? '' : makePassword());
+  // An attempt that was interrupted may have started it with another one.
+  return [credentials, admin].some((each) => each?.password === known) ? known : keepStartPassword(folder, known);
+}
+
+/** If a part of this fails, the server keeps running. */
 export async function finishStart(
   name: string,
   hidden: HiddenSettings | undefined,
@@ -72,15 +85,16 @@ export async function finishStart(
   const made = hidden?.password ? startLogin(tools.folder) : null;
   const place = made?.password && `The password of the user default is in ${relative(tools.project, made.file)}.`;
   const warning = [hidden?.warning, place].filter(Boolean).join(' ') || null;
-  const lacking = hidden?.password || hidden?.user ? await addOtherUsers(name, tools) : [];
-  if (lacking.length > 0) return { warning, failure: `${name} lacks the user ${lacking.join(', ')} of your project` };
-  if (!hidden?.log) return { warning };
+  const unsaved = hidden?.log ? await turnLogOn(name, tools) : null;
+  return { warning, unsaved, failure: unsaved };
+}
+
+/** After a start from a newer snapshot, the server's usual command would load the old log. Says what didn't work. */
+async function turnLogOn(name: string, tools: Tools): Promise<string | null> {
   const server = await tools.server(name);
   const [reply] = await server.all([['CONFIG', 'SET', 'appendonly', 'yes']]);
-  const failure = reply instanceof RedisError ? 'CONFIG is refused' : await untilLogged(server, tools);
-  if (failure === null) return { warning };
-  const unsaved = `The append-only file of ${name} is out of date (${failure}). Turn \`appendonly\` on while it runs.`;
-  return { warning, unsaved, failure: unsaved };
+  const why = reply instanceof RedisError ? 'CONFIG is refused' : await untilLogged(server, tools);
+  return why && `The append-only file of ${name} is out of date (${why}). Turn \`appendonly\` on while it runs.`;
 }
 
 /** A server that runs may still need `finishStart`. */

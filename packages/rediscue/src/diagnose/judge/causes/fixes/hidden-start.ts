@@ -27,24 +27,31 @@ const isLocked = (at: EndpointView): boolean =>
   at.get('configFile')?.directives.findLast(({ name }) => name === 'requirepass')?.secret?.set === true;
 
 /** The file may leave the default user open, where an argument has locked it. */
-function mayLackLogin(at: EndpointView): boolean {
+export function mayLackLogin(at: EndpointView): boolean {
   const file = at.get('configFile');
   if (runnerOf(at).kind !== 'process' || !file?.readable || file.sentinel || directive(at, 'aclfile')) return false;
   // An included file that wasn't read may have the user, and a server doesn't start if it gets one twice.
   return !(directive(at, 'include') && file.problems.length > 0) && at.target.declared?.passwordFrom === undefined;
 }
 
-/** Somebody logs in as the default user without a password. */
+/** How the project's apps of this server log in. */
+const loginsAt = (at: EndpointView) =>
+  [at.target, ...at.target.project.targets].flatMap((each) =>
+    each.declared && each.endpoint(at.subject) ? each.declared : [],
+  );
+
+const hasAppWithDefaultPassword = (at: EndpointView): boolean =>
+  loginsAt(at).some(({ password, username }) => password.set && (username ?? 'default') === 'default');
+
+/** Somebody logs in as the default user without a password. If another app has one, locking is the smaller risk. */
 const wasOpen = (at: EndpointView): boolean =>
   at.get('auth')?.openWithoutLogin === true ||
   at.target.declared?.adminIsOpen === true ||
-  at.target.project.targets.some(
-    (each) => each.declared?.password.set === false && !each.declared.isLoginUnknown && each.endpoint(at.subject),
-  );
+  (loginsAt(at).some((each) => !each.password.set && !each.isLoginUnknown) && !hasAppWithDefaultPassword(at));
 
 /** The project has a password that the default user can get. Otherwise, the start makes one up. */
-const hasDefaultPassword = ({ target: { declared } }: EndpointView): boolean =>
-  declared?.adminGiven === true || (declared?.password.set === true && (declared.username ?? 'default') === 'default');
+const hasDefaultPassword = (at: EndpointView): boolean =>
+  at.target.declared?.adminGiven === true || hasAppWithDefaultPassword(at);
 
 /** Its file lets in other machines without a password, and nothing shows whether an argument gave it one. */
 export const mayStartOpen = (at: EndpointView): boolean =>
