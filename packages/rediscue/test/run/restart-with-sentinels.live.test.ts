@@ -1,4 +1,5 @@
-import { mkdirSync, rmSync } from 'node:fs';
+import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { eventually, projectFolder, type Server, startSentinels, World } from '../../../../testbed/index.ts';
 import { namedFields, text } from '../../src/redis/index.ts';
@@ -22,6 +23,7 @@ async function startGroup(world: World, stopMs: number) {
     );
   return {
     ...group,
+    folder,
     restart: ['run', 'restart-redis', '--set', `server=127.0.0.1:${primary.port}`],
     run: (url: string, args: string[], options: Partial<RunOptions> = {}) =>
       rediscue(world, [...args, '--yes'], {
@@ -48,9 +50,8 @@ test.concurrent.for(['its Sentinels', 'its own address'])(
     // 22 s are longer than the first rise of their patience.
     using group = await startGroup(world, by === 'its Sentinels' ? 22_000 : 7000);
     const url = by === 'its Sentinels' ? group.target() : `redis://127.0.0.1:${group.primary.port}`;
-    const { stdout, stderr } = await group.run(url, group.restart);
-    expect(stdout, stderr).toContain('is restarted');
-    expect(stdout).not.toMatch(/Sentinels\s+weren't\s+told/);
+    const { status, stdout, stderr } = await group.run(url, group.restart);
+    expect([status, stdout], stderr).toEqual([0, expect.stringContaining('is restarted')]);
     expect([group.hasFailedOver(), await group.patience()]).toEqual([false, [usualMs]]);
     expect(Number(await group.primary.call('DBSIZE'))).toBe(10);
   },
@@ -89,13 +90,29 @@ test.concurrent('a primary that does not start again is replaced', { timeout: 18
   await eventually('the replica is the primary', isReplaced, { withinMs: 90_000 });
 });
 
-test.concurrent('the result says if the Sentinels refuse to wait', { timeout: 180_000 }, async () => {
+test.concurrent('if the Sentinels refuse to wait, a restart needs consent', { timeout: 180_000 }, async () => {
   await using world = new World();
   using group = await startGroup(world, 0);
   for (const each of group.sentinels) await each.call('ACL', 'SETUSER', 'default', '-sentinel|set');
-  const { stdout, stderr } = await group.run(group.target(), group.restart);
-  expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toContain("can't run SENTINEL SET");
-  expect(await group.patience()).toEqual([usualMs]);
+  const { status, stdout } = await group.run(group.target(), group.restart);
+  const said = stdout.replaceAll(/\s+/g, ' ');
+  expect([status, said]).toEqual([3, expect.stringContaining("can't run SENTINEL SET")]);
+  expect([await group.patience(), group.primary.log().includes('shutdown')]).toEqual([[usualMs], false]);
+  const waiver = /rediscue (run resume \S+ --accept-data-loss)/.exec(said)?.[1] ?? '';
+  expect((await group.run(group.target(), waiver.split(' '))).stdout).toContain('is restarted');
+});
+
+test.concurrent('Sentinels also wait for the start of a dead primary', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  using group = await startGroup(world, 0);
+  const { primary, sentinels } = group;
+  for (const each of sentinels) await each.call('SENTINEL', 'SET', 'mymaster', 'down-after-milliseconds', '100000');
+  await primary.stop('SIGKILL');
+  copyFileSync(primary.configFile, join(group.folder, 'redis.conf'));
+  const { status, stdout, stderr } = await group.run(group.target(), group.restart);
+  expect(status, stdout + stderr).toBe(0);
+  for (const each of sentinels) expect(each.log()).toMatch(/down-after-milliseconds 1[1-9]\d{4}/);
+  expect([group.hasFailedOver(), await group.patience()]).toEqual([false, [100_000]]);
 });
 
 test.concurrent('Sentinels with two addresses, or no file, get their patience back', { timeout: 180_000 }, async () => {

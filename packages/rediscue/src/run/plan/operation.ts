@@ -94,6 +94,8 @@ export interface Loss {
   isWaived?: boolean;
   /** It starts a server, which may load other data than expected. */
   start?: PlannedStart;
+  /** It restarts this server without a `start`, because it doesn't compare anything. */
+  restarts?: string;
 }
 
 export const losesNothing = (): Loss => ({ keys: 'stay' });

@@ -6,20 +6,22 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { bytesOf } from '../../common/files/bytes-of.ts';
+import { addressText } from '../../common/network/address.ts';
 import { until } from '../../common/time/wait.ts';
 import { type Connection, parseSentinelPrimaries, type Reply } from '../../redis/index.ts';
 import type { SentinelPrimaryLine } from '../../redis/replies/sentinel.ts';
-import { redisCli } from '../servers/by-hand.ts';
+import { redisCliForSentinel } from '../servers/by-hand.ts';
 import { writePrivately } from '../servers/private-file.ts';
-import type { RunServer } from '../servers/server.ts';
 import type { Tools } from '../servers/tools.ts';
-import { connectToSentinel, findSentinels } from './own-sentinels.ts';
+import { connectToSentinel, type KnownSentinels } from './own-sentinels.ts';
 
 /** The time is added piece by piece. If we are killed during an outage, its failover comes only this much later. */
 const [leaseMs, renewedAtMs] = [15_000, 10_000];
 /** For a started server to answer, and for a failover. */
 const answerMs = 15_000;
 const callMs = 5000;
+/** Sentinels that can agree on a failover begin it within this time. */
+const votingMs = 3000;
 const fileName = 'held-failover.json';
 
 /** A Sentinel's `down-after-milliseconds`, and the highest value that we may have set. */
@@ -42,10 +44,15 @@ interface Held {
 const isRaised = ({ usualMs, raisedMs }: Patience, { downAfterMs }: SentinelPrimaryLine): boolean =>
   downAfterMs > usualMs && downAfterMs <= raisedMs;
 
+const isFailingOver = (view: SentinelPrimaryLine | null): boolean =>
+  view !== null && (view.flags.includes('failover_in_progress') || (view.downForMs ?? votingMs) < votingMs);
+
 const settingOf = (name: string, ms: number) => ['SENTINEL', 'SET', name, 'down-after-milliseconds', String(ms)];
 
 /** Keeps Sentinels from replacing their primary until it is disposed of. It adds to `notes` what didn't work. */
 export class FailoverHold implements AsyncDisposable {
+  /** Set if the Sentinels that don't wait are enough for a failover. */
+  whyNotEnough: string | null = null;
   readonly #held: Held;
   readonly #notes: string[];
   readonly #tools: Tools;
@@ -60,28 +67,36 @@ export class FailoverHold implements AsyncDisposable {
     this.#tools = tools;
   }
 
-  /** Null if the primary has no Sentinels that could be asked. */
-  static async begin(primary: RunServer, notes: string[], tools: Tools): Promise<FailoverHold | null> {
-    const warn = (why: string) =>
-      notes.push(
-        `The Sentinels weren't told to wait for ${primary.name}: ${why}. ` +
-          'If they replaced it during its restart, the writes that it took right afterwards are lost.',
-      );
-    const found = await findSentinels(primary, tools);
-    if (found === null) return null;
-    if ('why' in found) {
-      warn(found.why);
-      return null;
-    }
-    const hold = new FailoverHold(
-      { primary: primary.name, primaryName: found.primaryName, patience: [] },
-      notes,
-      tools,
-    );
-    await Promise.all(found.addresses.map((sentinel) => hold.#add(sentinel)));
+  /** For a primary that runs. */
+  static async begin(primary: string, found: KnownSentinels, notes: string[], tools: Tools): Promise<FailoverHold> {
+    const hold = await FailoverHold.#connect(primary, found, notes, tools);
     const quorums = (await hold.#start()).flatMap((view) => view?.quorum ?? []);
     const others = found.count - quorums.length;
-    if (others >= Math.min(found.count, ...quorums)) warn(`this machine can't run SENTINEL SET on ${others} of them`);
+    if (others >= Math.min(found.count, ...quorums))
+      hold.whyNotEnough = `this machine can't run SENTINEL SET on ${others} of them`;
+    return hold;
+  }
+
+  /** For a server that doesn't run. It waits for a failover that has begun, and holds only one that hasn't. */
+  static async beginForDead(...args: Parameters<typeof FailoverHold.begin>): Promise<FailoverHold> {
+    const hold = await FailoverHold.#connect(...args);
+    let views: (SentinelPrimaryLine | null)[] = [];
+    const isSettled = async () => {
+      views = await Promise.all(hold.#held.patience.map((each) => hold.#view(each)));
+      return !views.some(isFailingOver);
+    };
+    await until(isSettled, answerMs, {});
+    const isAwaited = (view: SentinelPrimaryLine) => addressText(view) === args[0] && view.downForMs === undefined;
+    if (views.every((view) => view === null || isAwaited(view))) await hold.#start();
+    else hold.#held.patience = [];
+    return hold;
+  }
+
+  static async #connect(
+    ...[primary, found, notes, tools]: Parameters<typeof FailoverHold.begin>
+  ): Promise<FailoverHold> {
+    const hold = new FailoverHold({ primary, primaryName: found.primaryName, patience: [] }, notes, tools);
+    await Promise.all(found.addresses.map((sentinel) => hold.#add(sentinel)));
     return hold;
   }
 
@@ -196,6 +211,8 @@ export class FailoverHold implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
+    // After Ctrl-C, its unit or container may still be starting.
+    if (this.#ending === null && this.#tools.signal.aborted) this.endWhenSeen();
     await (this.#ending ?? this.#end());
   }
 
@@ -209,7 +226,7 @@ export class FailoverHold implements AsyncDisposable {
       for (const { sentinel, usualMs } of left)
         this.#notes.push(
           `The Sentinel ${sentinel} may still wait longer before a failover, as it did for the restart. End that: ` +
-            redisCli(sentinel, ...settingOf(primaryName, usualMs)),
+            redisCliForSentinel(this.#tools.target, sentinel, ...settingOf(primaryName, usualMs)),
         );
       const { folder } = this.#tools;
       if (left.length === 0) rmSync(join(folder, fileName), { force: true });

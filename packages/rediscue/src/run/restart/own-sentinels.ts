@@ -4,30 +4,33 @@ import { onlyIfUnusable } from '../../data/group/unusable.ts';
 import { countHelloListeners } from '../../diagnose/sources/probes/hellos.ts';
 import { endpointsOf, openAny, openServer } from '../../diagnose/sources/probes/open-server.ts';
 import { type Connection, parseSentinelPeers, text } from '../../redis/index.ts';
-import { endpointNamed, type RunServer } from '../servers/server.ts';
+import { endpointNamed } from '../servers/server.ts';
 import type { Tools } from '../servers/tools.ts';
 
 const answerMs = 5000;
 
-/** `count`: how many run. One of them may have several `addresses`. `why` is a clause. */
-type Found = { addresses: string[]; count: number; primaryName: string } | { why: string };
+/** `count`: how many run. One of them may have several `addresses`. */
+export type KnownSentinels = { addresses: string[]; count: number; primaryName: string };
+/** `why`, a clause: they exist, but can't be listed. */
+export type OwnSentinels = KnownSentinels | { why: string };
 
 /** The Sentinels of a primary. Null if nothing shows that it has any. */
-export async function findSentinels(primary: RunServer, tools: Tools): Promise<Found | null> {
+export async function findSentinels(primary: string, tools: Tools): Promise<OwnSentinels | null> {
   const { target, project, signal } = tools;
   const { primaryName } = target.fact;
   if (primaryName != null)
     return (await listSentinels(primaryName, tools).catch(onlyIfUnusable(signal))) ?? { why: 'none lists the others' };
-  const proof = await hearSentinels(await endpointNamed(primary.name, target, project, signal), target, signal);
+  const proof = await hearSentinels(await endpointNamed(primary, target, project, signal), target, signal);
   if (proof !== null)
     return 'why' in proof
       ? proof
       : { addresses: proof.sentinels, count: proof.sentinels.length, primaryName: proof.primaryName };
-  const listeners = await countHelloListeners(async (...command) => (await primary.all([command]))[0] ?? null);
+  const at = await tools.server(primary);
+  const listeners = await countHelloListeners(async (...command) => (await at.all([command]))[0] ?? null);
   return listeners ? { why: "the server doesn't name them" } : null;
 }
 
-async function listSentinels(primaryName: string, { target, signal }: Tools): Promise<Found | null> {
+async function listSentinels(primaryName: string, { target, signal }: Tools): Promise<KnownSentinels | null> {
   const { connection } = await openAny(target, signal);
   const reply = await connection
     .call(['SENTINEL', 'SENTINELS', primaryName], { timeoutMs: answerMs, signal })

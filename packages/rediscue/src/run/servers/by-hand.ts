@@ -12,6 +12,12 @@ export const redisCli = (server: string, ...words: string[]): string =>
 export const redisCliFor = (target: Target, server: string, ...words: string[]): string =>
   redisCli(server, ...loginOptions(server, target), ...words);
 
+/** The same for a Sentinel, which may have credentials of its own. */
+export function redisCliForSentinel(target: Target, sentinel: string, ...words: string[]): string {
+  const { sentinelCredentials: admin } = target;
+  return redisCliFor(admin === null ? target : { ...target, admin }, sentinel, ...words);
+}
+
 /** The TLS options that are the same for all servers of a target: an IP address has no server name. */
 export const sharedTlsOptions = (target: Target): string[] => tlsOptions(target, { host: '0.0.0.0' });
 

@@ -36,6 +36,7 @@ async function checkPersistence(redis: UsedRedis, subject: Subject): Promise<Pro
   const proofs: Proof[] = [];
   for (const [index, shard] of (await shardsOf(redis)).entries()) {
     const before = await serverId(redis, index);
+    const primaries = await primariesOf(redis);
     await using writer = new AppWriter(redis, shard, subject);
     if (!(await writer.nextWrite(subject.signal, timeoutMs)))
       throw new CheckFailed(`The app can't write to ${shard.endpoint.subject}: ${writer.problem}`);
@@ -45,12 +46,16 @@ async function checkPersistence(redis: UsedRedis, subject: Subject): Promise<Pro
       throw new CheckFailed(`${done} But ${shard.endpoint.subject} is still the same server.`);
     if (!(await writer.nextWrite(subject.signal, restartMs)))
       throw new CheckFailed(`${done} Since then, the app can't write: ${writer.problem}`, 'rediscue diagnose');
-    proofs.push(await proofOf(done, redis, writer));
+    proofs.push(await proofOf(done, redis, writer, primaries));
   }
   return combined(proofs);
 }
 
-async function proofOf(done: string, redis: UsedRedis, writer: AppWriter): Promise<Proof> {
+const primariesOf = async ({ servers }: UsedRedis): Promise<string[]> =>
+  (await servers.writable()).map(({ subject }) => subject);
+
+/** `primaries`: those before the server was replaced. */
+async function proofOf(done: string, redis: UsedRedis, writer: AppWriter, primaries: string[]): Promise<Proof> {
   let lost = 0;
   const servers = await redis.counted({ hkeys: 1 }, async () => {
     lost = await writer.countLost();
@@ -63,11 +68,13 @@ async function proofOf(done: string, redis: UsedRedis, writer: AppWriter): Promi
       'Try it with less data, or look for a key of your own.',
       { servers },
     );
-  if (lost > 0)
-    throw new CheckFailed(
-      `${done} ${plural(lost, 'acknowledged write')} of ${numberText(acknowledged)} were lost.`,
-      'Turn on the append-only file. Redis also has to get the signal to stop, and enough time to save its data.',
-      { servers },
-    );
-  return { summary: `${done} ${away}, and none of ${numberText(acknowledged)} was lost.`, servers };
+  if (lost === 0) return { summary: `${done} ${away}, and none of ${numberText(acknowledged)} was lost.`, servers };
+  const successor = (await primariesOf(redis)).find((each) => !primaries.includes(each));
+  throw new CheckFailed(
+    `${done} ${plural(lost, 'acknowledged write')} of ${numberText(acknowledged)} were lost.`,
+    successor === undefined
+      ? 'Turn on the append-only file. Redis also has to get the signal to stop, and enough time to save its data.'
+      : `${successor} became the primary meanwhile, and lacks them. Fail over before you replace a primary.`,
+    { servers },
+  );
 }

@@ -44,6 +44,7 @@ export async function recreateContainer(
     name: container.name,
     // The server's host name may not resolve on this machine.
     server: null,
+    restarts: at.subject,
     canLogIn: false,
     loadsLog: null,
     how: 'to see whether its data stays',

@@ -4,7 +4,6 @@
  * copies, carries over what was only in memory, and refuses a start that is known to do harm.
  */
 
-import { renderedIdent } from '../../../diagnose/judge/causes/fixes/server.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { noVerdict, type Verdict } from '../../harms/verdict.ts';
 import type { Journal } from '../../journal/journal.ts';
@@ -13,17 +12,13 @@ import type { Operation, Way } from '../../plan/operation.ts';
 import type { PlannedStart } from '../../plan/start.ts';
 import { beforeFile, nothingKnown } from '../../restart/before.ts';
 import { logBefore, withServersReason } from '../../restart/failed-start.ts';
-import { FailoverHold } from '../../restart/hold-failover.ts';
 import { Keeper, saveForStart } from '../../restart/keep.ts';
 import { isRefusedLogin } from '../../restart/login.ts';
 import { refuseSecondServer } from '../../restart/other-server.ts';
 import { savedLive } from '../../runners/processes/live-settings.ts';
 import { answers, isListening, runs } from '../../servers/answers.ts';
-import { unlessAway } from '../../servers/reading.ts';
 import { primaryOf } from '../../servers/role.ts';
-import type { RunServer } from '../../servers/server.ts';
 import type { Tools } from '../../servers/tools.ts';
-import { hasSentinels } from '../../servers/write-pause.ts';
 import { NotCopied } from '../save-first.ts';
 import { compare } from './compare.ts';
 import { readServer } from './read-before.ts';
@@ -36,8 +31,12 @@ export interface StepOfRun {
   tools: Tools;
 }
 
-const operationOf = ({ journal, index }: StepOfRun): Operation => journal.record.operations[index] as Operation;
+export const operationOf = ({ journal, index }: StepOfRun): Operation => journal.record.operations[index] as Operation;
 const startOf = (step: StepOfRun): PlannedStart | undefined => lossOf(operationOf(step), step.way).start;
+
+/** The command that does this step although it may lose data. */
+export const waiverOf = ({ way, journal }: StepOfRun): string =>
+  `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${journal.record.id} --accept-data-loss`;
 
 /** Does the work of a step. If that starts a server, its data is kept first. Then call `compareStart`. */
 export async function keepingData<Result>(step: StepOfRun, work: () => Promise<Result>): Promise<Result> {
@@ -74,7 +73,7 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
     if (keeper.whyNotCopied !== null && !isAccepted && (at !== null || (await isListening(server, tools))))
       throw new NotCopied(
         `${server} wasn't restarted, because no copy of its data can be saved: ${keeper.whyNotCopied}`,
-        `rediscue ${way === 'do' ? 'run resume' : 'undo'} ${step.journal.record.id} --accept-data-loss`,
+        waiverOf(step),
       );
     file.write(before);
     return await withServersReason(start, before.log, tools, work);
@@ -87,25 +86,6 @@ export async function keepingData<Result>(step: StepOfRun, work: () => Promise<R
   } finally {
     file.write(before);
   }
-}
-
-/** Null unless the step restarts a primary that Sentinels could replace. It adds to `seen` what didn't work. */
-export async function holdFailover(step: StepOfRun, seen: Verdict[]): Promise<FailoverHold | null> {
-  const [start, { tools }, notes] = [startOf(step), step, [] as string[]];
-  seen.push({ harms: [], notes });
-  const resumed = await FailoverHold.resume(notes, tools);
-  if (resumed !== null || !start?.running) return resumed;
-  // The step itself says what a server without an answer means.
-  const at = await findWatched(start, tools).catch(unlessAway(null, tools));
-  return at && FailoverHold.begin(at, notes, tools);
-}
-
-async function findWatched({ server, container, unit }: PlannedStart, tools: Tools): Promise<RunServer | null> {
-  const at = await tools.server(server);
-  if ((await primaryOf(at)) !== null || !(await hasSentinels(at, tools))) return null;
-  if (!container && !unit) return at;
-  // The script of a rendered stack hands the role over when it is told to stop.
-  return (await at.setting('syslog-ident').catch(unlessAway(null, tools))) === renderedIdent ? null : at;
 }
 
 /** An undo also has to work on a server that the step has made unusable. */

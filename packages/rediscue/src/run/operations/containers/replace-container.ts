@@ -56,7 +56,8 @@ export const replaceContainer = defineOperation('replace-container', Input, {
     const dropsKeys = carried?.isInMemory || carried?.use === 'volume' || input.next?.demotedTo !== undefined;
     if (way === 'do' && server !== null && canLogIn && dropsKeys)
       return { keys: [{ server, by: 'removing' }], gone: 'closed connections', ...start };
-    if (way === 'do') return { keys: 'own-copy', gone: start ? 'closed connections' : unsavedInContainer, ...start };
+    const away = start ?? (input.restarts && { restarts: input.restarts });
+    if (way === 'do') return { keys: 'own-copy', gone: start ? 'closed connections' : unsavedInContainer, ...away };
     // The old container comes back with its old files.
     return server === null
       ? { keys: 'unknown', gone: 'data that was only inside the new container' }

@@ -28,6 +28,8 @@ export const Input = z.object({
   volume: z.object({ name: z.string(), folder: z.string() }).nullable(),
   /** Somebody can log in to the server now, so that it saves its data first. */
   canLogIn: z.boolean(),
+  /** Without `server`: the address by which Sentinels may know it. */
+  restarts: z.string().exactOptional(),
   /** The program that creates it from its file; null: it is created like the old one. */
   compose: Words.nullable(),
   /** Whether the new server loads an append-only file, as its changed file says; null: like the old one. */
