@@ -35,7 +35,8 @@ export function riskOf({
 export function effectOf(step: Step): Effect {
   switch (step.do) {
     case 'command':
-      return effectOfCommand(step.words);
+      // `ACL SETUSER app` changes nothing without its last argument.
+      return worst([effectOfCommand(step.words), step.secret ? 'safe' : 'none']);
     case 'run':
       return worst([step.argv, ...(step.into ?? []), ...(step.viaFile ?? [])].map(effectOfProgram));
     case 'request':

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { localClients } from '../examples/parts.ts';
 import { finished, inPod, serverWith } from './runners/runners.fixture.ts';
-import { changeUser, keepSettings, setPassword } from './server.ts';
+import { addPassword, changeUser, keepSettings, setPassword } from './server.ts';
 import { administer, fix } from './steps.ts';
 
 test('a password is left to its runbook, and later commands to the next diagnosis', async () => {
@@ -45,4 +45,10 @@ test('a password in Kubernetes, and ACL LOAD, wait for a check of the clients', 
   expect(finished(plain, fix('Load', administer(plain, 'ACL', 'LOAD'))).commands).toEqual([
     expect.stringMatching(/CLIENT LIST \| awk .* && .*ACL LOAD$/),
   ]);
+});
+
+test('one more password needs no check, and keeps its place before a fix that replaces the old one', async () => {
+  const at = await serverWith({});
+  const fixes = [fix('Add', addPassword(at, 'app').slice(0, 1)), fix('Load', administer(at, 'ACL', 'LOAD'))];
+  expect(finished(at, ...fixes)).toMatchObject({ title: 'Add', commands: [expect.not.stringContaining('awk')] });
 });
