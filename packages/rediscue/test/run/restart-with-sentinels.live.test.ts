@@ -1,5 +1,6 @@
 import { copyFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { eventually, projectFolder, type Server, startSentinels, World } from '../../../../testbed/index.ts';
 import { namedFields, text } from '../../src/redis/index.ts';
@@ -113,6 +114,21 @@ test.concurrent('Sentinels also wait for the start of a dead primary', { timeout
   expect(status, stdout + stderr).toBe(0);
   for (const each of sentinels) expect(each.log()).toMatch(/down-after-milliseconds 1[1-9]\d{4}/);
   expect([group.hasFailedOver(), await group.patience()]).toEqual([false, [100_000]]);
+});
+
+test.concurrent('a server that the plan had no time to find is not called unknown', { timeout: 180_000 }, async () => {
+  await using world = new World();
+  using group = await startGroup(world, 0);
+  const during = async (pid: number) => {
+    await eventually('it asks a Sentinel', () => world.run('ss', ['-Htnp']).includes(`pid=${pid},`));
+    await sleep(1500);
+    for (const each of group.sentinels) process.kill(each.pid, 'SIGCONT');
+  };
+  for (const each of group.sentinels) process.kill(each.pid, 'SIGSTOP');
+  const { status, stderr } = await group.run(group.target(), [...group.restart, '--dry-run', '--budget', '1s'], {
+    during,
+  });
+  expect(status, stderr).toBe(0);
 });
 
 test.concurrent('Sentinels with two addresses, or no file, get their patience back', { timeout: 180_000 }, async () => {

@@ -74,9 +74,13 @@ export async function planAnyRun(
     const run = await plan(surveyed);
     if (halfCheckedStarts(run.plan, surveyed).length === 0) return run;
   } catch (error) {
-    // What it lacks, such as the server's redis.conf, may only not have been found in time.
-    const isRefusal = isRediscueError(error) && error.code === runErrors.table.notPossible.code;
-    if (!isRefusal || !all.targets.some(({ endpoints }) => endpoints.some(isHalfChecked))) throw error;
+    // What it lacks, such as a named server or its redis.conf, may only not have been found in time.
+    const code = isRediscueError(error) ? error.code : null;
+    const mayBeLate =
+      code === runErrors.table.notPossible.code
+        ? all.targets.some(({ endpoints }) => endpoints.some(isHalfChecked))
+        : code === runErrors.table.badParameter.code && all.isOutOfTime;
+    if (!mayBeLate) throw error;
   }
   return plan(await survey(request.targets[0] ?? request.reported ?? null, context, { budgetMs: patientMs }));
 }

@@ -35,7 +35,9 @@ export async function holdFailover(step: StepOfRun, seen: Verdict[]): Promise<Fa
   if (!why || tools.acceptsDataLoss || start?.mayDelete) return hold;
   await hold?.[Symbol.asyncDispose]();
   throw runErrors.notPossible({
-    why: `${server} wasn't restarted: a failover meanwhile would lose writes. Its Sentinels don't wait, as ${why}`,
+    why:
+      `${server} wasn't restarted, because a failover meanwhile would lose writes. ` +
+      `Its Sentinels can't be made to wait: ${why}`,
     instead:
       'Use a sentinel:// URL whose user may run SENTINEL SET, or make another server the primary first.\n' +
       `If you can lose some seconds of writes: ${waiverOf(step)}`,
