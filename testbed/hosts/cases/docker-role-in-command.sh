@@ -19,9 +19,12 @@ row_undone() {
   docker compose restart && within 30 copies 7002 || wrong "the undo doesn't last"
   right "the undo lasts"
 }
-row_dead_primary() {
-  pair 7002; docker compose kill first
-  promote --set fenced=yes
+row_dead_primary() { pair 7002; emergency; }
+row_typed_url() { pair 7001; emergency --target redis://localhost:7002; }
+emergency() {
+  docker compose kill first
+  promote --set fenced=yes "$@"
+  ! grep replicaof compose.yaml || wrong "a new container would be a replica"
   replies OK -p 7002 set order:1 sent && docker compose restart second && within 30 replies master -p 7002 role &&
     replies sent -p 7002 get order:1 || wrong "it copies the dead primary again"
   right "the promotion lasts"

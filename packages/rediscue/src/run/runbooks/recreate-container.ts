@@ -34,6 +34,7 @@ import { EngineClient } from '../runners/containers/engine-client.ts';
 import { refuseUnloaded, serverOrVolume } from '../runners/containers/stored-data.ts';
 import { namesIn } from '../runners/containers/volume.ts';
 import { needsLogOption } from '../saving/log-option.ts';
+import { isDeclaredAsPrimary } from '../saving/role-command.ts';
 import { newVolumeName, volumeEdits } from '../settings/volume-edits.ts';
 import { engineOf } from './engine-of.ts';
 import { containerOf } from './restart-container.ts';
@@ -196,7 +197,8 @@ export async function replacement(
     ...(ofServer.volume ? [`with its data in the volume ${ofServer.volume.name}`] : []),
   ];
   const unread = unreadService(at, container);
-  if (unread !== null && changes.length > 0)
+  const isDeclared = changes.length === 1 && ofServer.isPromoted && isDeclaredAsPrimary(at, container);
+  if (unread !== null && changes.length > 0 && !isDeclared)
     throw runErrors.notPossible({
       why: `${name} was created from a compose file, which would undo this`,
       instead:

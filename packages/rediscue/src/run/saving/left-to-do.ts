@@ -1,5 +1,6 @@
 import { quoted } from '../../common/text/quoted.ts';
 import { atRestart, inNewContainer, replicaAtStart } from '../../diagnose/judge/causes/config/next-starts.ts';
+import { isReplicaByArgument, serverStartOf } from '../../diagnose/judge/causes/config/server-start.ts';
 import { placeText } from '../../diagnose/judge/causes/declared/places.ts';
 import { recreating } from '../../diagnose/judge/causes/fixes/new-container.ts';
 import { runningContainer } from '../../diagnose/judge/causes/live/containers.ts';
@@ -34,9 +35,9 @@ export function diffFor(at: EndpointView, name: string, to: string, lasting?: La
 /** The option that makes a server a replica again, and how to remove it. Null if there is none. */
 export function replicaOption(at: EndpointView): { why: string; todo: string } | null {
   const option = replicaAtStart(at);
-  if (option?.from !== 'option') return null;
+  if (option?.from !== 'option' && !isReplicaByArgument(serverStartOf(at))) return null;
   const then = runningContainer(at)?.start ? `. Then run \`${newContainerFor(at).command}\`` : '';
-  const where = option.place ? `from ${placeText(option.place)}` : 'there';
+  const where = option?.place ? `from ${placeText(option.place)}` : 'there';
   return {
     why: `the command that starts ${at.subject} has \`--replicaof\``,
     todo: `Remove it ${where}, or the server refuses all writes as a replica${then}`,

@@ -55,7 +55,7 @@ function writeCommand(command: RoleCommand, shown: string, role: string, folder:
   const after = before && withRole(before.toString('latin1'), syntaxOf(command), role, original?.toString('latin1'));
   if (before && after && changeFile(command.file, before, Buffer.from(after, 'latin1')) === null) return null;
   const edit = role === '' ? 'Remove `--replicaof` there' : `Set \`--replicaof ${role}\` there`;
-  const then = command.by === 'unit' ? listReload(command).join(' ') : command.recreate;
+  const then = describeLoad(command, role);
   return { why: `${shown} can't be changed`, todo: `${edit}. Then run \`${then}\`` };
 }
 
@@ -65,6 +65,9 @@ const listReload = ({ isUser }: { isUser: boolean }): string[] => [
   'daemon-reload',
 ];
 
+const describeLoad = (command: RoleCommand, role: string): string =>
+  command.by === 'unit' ? listReload(command).join(' ') : command.recreate[role === '' ? 'primary' : 'replica'];
+
 /** A restart after a crash doesn't read the edited file by itself. */
 async function loadCommand(server: string, command: RoleCommand, role: string, tools: Tools): Promise<Obstacle | null> {
   if (command.by === 'service')
@@ -73,9 +76,8 @@ async function loadCommand(server: string, command: RoleCommand, role: string, t
       : {
           why: 'its container keeps its command',
           effect: `A restart gives ${server} its old role again`,
-          todo: `Run \`${command.recreate}\``,
+          todo: `Run \`${describeLoad(command, role)}\``,
         };
-  const reload = listReload(command);
-  if ((await tools.program(reload)).status === 0) return null;
-  return { why: `systemd still has the old command of ${server}`, todo: `Run \`${reload.join(' ')}\`` };
+  if ((await tools.program(listReload(command))).status === 0) return null;
+  return { why: `systemd still has the old command of ${server}`, todo: `Run \`${describeLoad(command, role)}\`` };
 }

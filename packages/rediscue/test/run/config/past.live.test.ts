@@ -85,6 +85,16 @@ test('a failover stops for a role in an argument, unless it is temporary', async
   expect(String(await replica.call('ROLE'))).toMatch(/^master/);
 });
 
+test('without a file, a role in a hidden argument stops a failover, and a promotion is not done', async () => {
+  const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
+  const options = `$(sed -n -E 's/^(port|dir)/--\\1/p' "$1" | tr -d '"') --replicaof 127.0.0.1 ${primary.port}`;
+  const replica = await startServer(world, { through: ['sh', '-c', `exec "$0" ${options}`] });
+  await expect.poll(async () => String(await replica.call('INFO')), { timeout: 30_000 }).toContain('link_status:up');
+  expect(await commandsFor(primary)('run promote-replica --yes')).toEqual(says(3, 'would copy each other'));
+  await primary.stop('SIGKILL');
+  expect(await commandsFor(replica)('run promote-replica --set fenced=yes --yes')).toEqual(says(1, '`--replicaof`'));
+});
+
 test('after an emergency promotion, restart-redis leaves out the role in an argument', async () => {
   const primary = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
   const replica = await startServer(world, asArgument(`replicaof 127.0.0.1 ${primary.port}`));

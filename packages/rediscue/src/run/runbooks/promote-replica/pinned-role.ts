@@ -1,5 +1,5 @@
 import { replicaAtStart } from '../../../diagnose/judge/causes/config/next-starts.ts';
-import { includedLine } from '../../../diagnose/judge/causes/config/server-start.ts';
+import { includedLine, isReplicaByArgument } from '../../../diagnose/judge/causes/config/server-start.ts';
 import { placeText } from '../../../diagnose/judge/causes/declared/places.ts';
 import { whyNotRewritten } from '../../../diagnose/judge/causes/fixes/saving-way.ts';
 import { canRewrite } from '../../../diagnose/judge/causes/fixes/server.ts';
@@ -27,7 +27,7 @@ async function findPin(at: EndpointView, name: string, { project, tools }: Situa
   if (atStart?.from === 'option' || (atStart && isReadOnly(at, project)))
     return atStart.place ? placeText(atStart.place) : 'its start command';
   const start = await runningStartOf(await tools.server(name), []);
-  if (argumentsOf(start, runsOf(project)).replicaof?.isSure) return 'its start command';
+  if (argumentsOf(start, runsOf(project)).replicaof?.isSure || isReplicaByArgument(start)) return 'its start command';
   const line = includedLine(start, 'replicaof');
   const isOverruled = canEdit(start.file, start.info) && Number.parseInt(start.info('redis_version') ?? '', 10) >= 7;
   return line === null || isOverruled ? null : placeText(line.place);

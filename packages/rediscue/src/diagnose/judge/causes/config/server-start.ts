@@ -134,6 +134,13 @@ function wasNeverChanged(start: ServerStart, name: string): boolean {
   return isCounted && [...commands, 'config|resetstat'].every((command) => calls(command) === 0);
 }
 
+/** It has no file, and no command has made it a replica, so only an argument can have. */
+export const isReplicaByArgument = (start: ServerStart): boolean =>
+  start.info('config_file') === '' &&
+  start.info('role') === 'slave' &&
+  start.info('cluster_enabled') !== '1' &&
+  wasNeverChanged(start, 'replicaof');
+
 /** Each CONFIG SET so far has made another value differ from the files. */
 function areSetsAccountedFor(start: ServerStart): boolean {
   const sets = callsOf(start, 'config|set');
