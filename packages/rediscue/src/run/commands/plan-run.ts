@@ -124,6 +124,7 @@ async function planFor<Made extends Plan>(
   const foresee: Situation['foresee'] = (settings) =>
     surveyed.foresee(settings).filter((cause) => cause.target === view?.name && !known.has(cause.key));
   const [named = null] = surveyed.request.targets;
+  const adminStarts: SeenStarts = {};
   const situation: Situation = {
     project: context.folder,
     all,
@@ -134,7 +135,10 @@ async function planFor<Made extends Plan>(
     viewAsAdmin: async () => {
       const { progress: _, ...quiet } = context;
       const again = await survey(named ?? surveyed.request.reported ?? null, quiet, { fallsBackToAdmin: true });
-      return again.all.targets.find(({ name }) => name === view?.name) ?? missing();
+      const asAdmin = again.all.targets.find(({ name }) => name === view?.name) ?? missing();
+      // The first diagnosis doesn't show how a server that rejects the app is started.
+      Object.assign(adminStarts, seenStarts(asAdmin, context.folder));
+      return asAdmin;
     },
     get target() {
       return target ?? missing();
@@ -170,7 +174,7 @@ async function planFor<Made extends Plan>(
   if (plan.operations.length === 0 && !plan.next?.length)
     throw runErrors.notPossible({ why: `${runbook.name} has nothing to do`, instead: null });
   const before = surveyed.causes.filter(({ isSerious }) => isSerious).map(({ key }) => key);
-  const starts = view === null ? {} : seenStarts(view, context.folder);
+  const starts = view === null ? {} : { ...seenStarts(view, context.folder), ...adminStarts };
   const losing = surveyed.causes.flatMap((cause) => cause.losing);
   const fixed = causes
     .filter(({ subjects }) => made.onlyServer === undefined || subjects.includes(made.onlyServer))
