@@ -4,7 +4,7 @@
 # the same modules. That image has to be one with Alpine.
 ARG SERVER_IMAGE=redis:8.10.5-alpine
 
-# The result is JavaScript and WebAssembly, so one build serves all platforms. Only BuildKit sets BUILDPLATFORM: for
+# The result is JavaScript, so one build serves all platforms. Only BuildKit sets BUILDPLATFORM: for
 # the classic builder, `linux` means this machine's processor.
 FROM --platform=${BUILDPLATFORM:-linux} node:26.15.1-slim AS build
 WORKDIR /source

@@ -38,9 +38,6 @@ for (const name of ['rediscue.schema.json', 'openapi.json']) {
   await writeFile(join(draft, name), `${JSON.stringify(document)}\n`);
 }
 
-const webAssembly = 'node-sqlite3-wasm.wasm';
-await copyFile(join(root, 'node_modules/node-sqlite3-wasm/dist', webAssembly), join(draft, webAssembly));
-
 // Scripts that `render` writes unchanged.
 for (const path of await readdir(source('stack/render'), { recursive: true }))
   if (path.endsWith('.sh')) await copyFile(source(`stack/render/${path}`), join(draft, basename(path)));

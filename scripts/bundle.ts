@@ -3,7 +3,7 @@
 // needs only the npm registry.
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { createGzip } from 'node:zlib';
 import tar from 'tar-stream';
@@ -12,6 +12,7 @@ import { inTemporaryFolder } from '../packages/rediscue/src/common/files/tempora
 import { runProgram } from '../packages/rediscue/src/common/os/run-program.ts';
 import { version } from '../packages/rediscue/src/common/version.ts';
 import { type FolderFile, folderFiles, nodePath } from '../packages/rediscue/src/ssh/folder.ts';
+import { addOwnFolderToPath, libatomicName } from '../packages/rediscue/src/ssh/libatomic.ts';
 import { unpack } from '../packages/rediscue/src/ssh/node-file.ts';
 import { downloadNode, nodeVersion } from '../packages/rediscue/src/ssh/official-node.ts';
 
@@ -43,13 +44,34 @@ function filesFor(platform: string): Promise<FolderFile[]> {
       : fromRegistry(platform, folder));
     return [
       ...(await folderFiles()),
-      { path: nodePath, content: await unpack(archive, ['bin/node'], signal), isProgram: true },
+      { path: nodePath, content: addOwnFolderToPath(await unpack(archive, ['bin/node'], signal)), isProgram: true },
+      ...(platform.startsWith('linux') ? await readLibatomic(platform) : []),
       { path: 'README.md', content: await readFile(join(home, 'README.md')) },
       { path: 'LICENSE', content: await readFile(join(home, 'LICENSE')) },
       { path: 'licences/node.txt', content: await unpack(archive, ['LICENSE'], signal) },
       { path: 'licences/packages.txt', content: await readFile(join(home, 'dist/third-party-licences.txt')) },
     ];
   });
+}
+
+/** From Debian's or Ubuntu's package, with its licence and the version of its source. */
+async function readLibatomic(platform: string): Promise<FolderFile[]> {
+  const isOwn = platform === `${process.platform}-${process.arch}`;
+  const name = isOwn ? 'libatomic1' : `libatomic1-${platform === 'linux-x64' ? 'amd64' : 'arm64'}-cross`;
+  const ask = (...words: string[]) => runProgram(['dpkg-query', ...words, name], '.', signal);
+  const file = (await ask('--listfiles')).stdout.split('\n').find((each) => each.endsWith(`/${libatomicName}`));
+  if (file === undefined)
+    stop(`A bundle for ${platform} is made on Debian or Ubuntu, after: apt-get install ${name}`, 3);
+  const { stdout: source } = await ask('--show', '--showformat=${source:Package} ${source:Version}');
+  const texts = [`/usr/share/doc/${name}/copyright`, '/usr/share/common-licenses/GPL-3'].map((each) => readFile(each));
+  const licence = [
+    `libatomic is unchanged from the package ${name}. Its source package is ${source}.`,
+    ...(await Promise.all(texts)),
+  ];
+  return [
+    { path: `${dirname(nodePath)}/${libatomicName}`, content: await readFile(file) },
+    { path: 'licences/libatomic.txt', content: Buffer.from(licence.join('\n\n')) },
+  ];
 }
 
 /** The names are those that the package `node` installs. */

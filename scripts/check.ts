@@ -93,8 +93,6 @@ const beside: Lane[] = [
   [build, gauntlet('together', 2), ...tests('unit')],
   [build, types('.')],
   [
-    // Functions that the oldest supported Node.js lacks.
-    types('packages/rediscue/oldest-node'),
     // With the types of a browser.
     types('packages/dashboard'),
     build,

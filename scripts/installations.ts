@@ -1,12 +1,10 @@
 // `npm run installations`: installs the package as people do, from a tarball and from git, with two versions of npm,
-// and lets each of four versions of Node.js diagnose a broken and a healthy project. From git npm installs all that
-// the build needs, so this takes minutes.
+// and diagnoses a broken and a healthy project. From git npm installs all that the build needs, so this takes minutes.
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
-import { delimiter, dirname, join } from 'node:path';
-import { freePort, nodeOf, npmPackage, projectFolder, startServer, World } from '../testbed/index.ts';
+import { join } from 'node:path';
+import { freePort, npmPackage, projectFolder, startServer, World } from '../testbed/index.ts';
 
-const nodes = [nodeOf('20.20.2'), nodeOf('22.24.0'), nodeOf('24.24.1'), process.execPath];
 const npms = ['10.9.11', '11.19.1'];
 const root = join(import.meta.dirname, '..');
 /** The shell's own Redis variables must not matter. */
@@ -14,14 +12,13 @@ const environment = Object.fromEntries(Object.entries(process.env).filter(([name
 
 await using world = new World('rediscue-installations-');
 /** Asynchronous, so that Ctrl-C also stops this program. */
-const run = (node: string, folder: string, args: readonly string[]) =>
+const run = (folder: string, args: readonly string[]) =>
   new Promise<{ status: unknown; stdout: string; stderr: string }>((resolve) => {
     const env = {
       ...environment,
-      PATH: [dirname(node), process.env.PATH].join(delimiter),
       npm_config_loglevel: 'error',
     };
-    execFile(node, args, { cwd: folder, env }, (error, stdout, stderr) =>
+    execFile(process.execPath, args, { cwd: folder, env }, (error, stdout, stderr) =>
       resolve({ status: error === null ? 0 : error.code, stdout, stderr }),
     );
   });
@@ -42,45 +39,35 @@ const projects = [
 ];
 let failed = 0;
 for (const [source, spec] of Object.entries(sources))
-  for (const [index, version] of npms.entries()) {
+  for (const version of npms) {
     const npm = join(npmPackage('npm', version), 'bin');
     const folder = projectFolder(world, {}, `${source}-${version}`);
-    // The oldest npm with the oldest Node.js, as they were released together.
-    const done = await run(nodes[index] ?? process.execPath, folder, [
-      join(npm, 'npm-cli.js'),
-      'install',
-      '--no-audit',
-      '--no-fund',
-      spec,
-    ]);
+    const done = await run(folder, [join(npm, 'npm-cli.js'), 'install', '--no-audit', '--no-fund', spec]);
     if (done.status !== 0) {
       failed++;
       console.log(`${source}  npm ${version}  cannot be installed\n${done.stderr}`);
       continue;
     }
-    for (const node of nodes)
-      for (const { name, port, expected } of projects) {
-        writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${port}\n`);
-        const { status, stdout, stderr } = await run(node, folder, [
-          join(npm, 'npx-cli.js'),
-          '--no-install',
-          'rediscue',
-          'diagnose',
-        ]);
-        const isRight = status === expected && stderr === '';
-        if (!isRight) failed++;
-        const nodeVersion = (await run(node, folder, ['--version'])).stdout.trim();
-        console.log(
-          [
-            source.padEnd(8),
-            `npm ${version}`,
-            nodeVersion,
-            name.padEnd(8),
-            isRight ? 'right' : 'WRONG',
-            stdout.split('\n')[0],
-            stderr,
-          ].join('  '),
-        );
-      }
+    for (const { name, port, expected } of projects) {
+      writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${port}\n`);
+      const { status, stdout, stderr } = await run(folder, [
+        join(npm, 'npx-cli.js'),
+        '--no-install',
+        'rediscue',
+        'diagnose',
+      ]);
+      const isRight = status === expected && stderr === '';
+      if (!isRight) failed++;
+      console.log(
+        [
+          source.padEnd(8),
+          `npm ${version}`,
+          name.padEnd(8),
+          isRight ? 'right' : 'WRONG',
+          stdout.split('\n')[0],
+          stderr,
+        ].join('  '),
+      );
+    }
   }
 process.exitCode = failed === 0 ? 0 : 1;

@@ -1,11 +1,11 @@
-// Runs `npm start`, `npm test`, `npm run gauntlet` …: installs what is missing, then runs the task on the pinned
-// Node.js. Plain JavaScript without dependencies, so that any Node.js from 20 can start it.
+// Runs `npm start`, `npm test`, `npm run gauntlet` …: installs what is missing, then runs the task. Plain JavaScript
+// without dependencies, so that an older Node.js can say what is needed.
 import { spawn } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { installDependencies, pinnedNode } from './setup/dependencies.mjs';
+import { installDependencies } from './setup/dependencies.mjs';
 import { installKubernetes, kubernetesFolder } from './setup/kubernetes.mjs';
-import { installLibatomic, installServer, installTestPackages } from './setup/packages.mjs';
+import { installServer, installTestPackages } from './setup/packages.mjs';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..');
 process.chdir(root);
@@ -66,12 +66,15 @@ if (!chosen) {
   console.error(`There is no task "${task}". Known: ${Object.keys(tasks).join(', ')}.`);
   process.exit(2);
 }
-await exitIfRefused([installPrograms([installLibatomic])]);
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  console.error(`Rediscue needs Node.js 26 or newer, but this is ${process.versions.node}. See https://nodejs.org.`);
+  process.exit(2);
+}
 // npm and the system's package manager work side by side.
 await exitIfRefused([installDependencies(root), installPrograms(chosen.needs)]);
 
 for (const command of chosen.run) {
-  const status = await runOnPinnedNode(command);
+  const status = await runScript(command);
   if (status !== 0) process.exit(status);
 }
 
@@ -86,8 +89,8 @@ async function installPrograms(needs) {
 }
 
 /** Runs a script to its end, forwards signals, and returns its exit status. */
-function runOnPinnedNode(command) {
-  const child = spawn(pinnedNode(root), ['--disable-warning=ExperimentalWarning', ...command], { stdio: 'inherit' });
+function runScript(command) {
+  const child = spawn(process.execPath, command, { stdio: 'inherit' });
   // The terminal sends Ctrl-C to the whole group, so the child stops by itself.
   const pass = (signal) => child.kill(signal);
   process.on('SIGINT', () => {});

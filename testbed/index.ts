@@ -29,7 +29,7 @@ export { faultsAgainst } from './published-schema.ts';
 export { runFolders } from './run-folders.ts';
 export { Server, type ServerOptions, serverBinaries, serverBinary, serversOf, startServer } from './server.ts';
 export { canSlowDisk, slowDisk, slowSyncs, worldOnDisk } from './slow-disk.ts';
-export { type SshHost, startSshHost } from './ssh-host.ts';
+export { hideLibatomic, type SshHost, startSshHost } from './ssh-host.ts';
 export {
   detectSoon,
   linkUp,

@@ -20,7 +20,7 @@ export async function listenApart(world: World, behaviour: Behaviour, host = '12
 function order(what: Order): Promise<void> {
   if (thread === undefined) {
     thread = new Worker(new URL('./listener-thread.ts', import.meta.url), {
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+      execArgv: [],
     });
     thread.on('message', (done: Done) => {
       waiting.get(done.id)?.(done);

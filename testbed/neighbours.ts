@@ -66,7 +66,7 @@ let engines: Worker | undefined;
 function order(what: Order): void {
   if (engines === undefined) {
     engines = new Worker(new URL('./engine-double.ts', import.meta.url), {
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+      execArgv: [],
     });
     engines.unref();
   }

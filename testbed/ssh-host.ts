@@ -15,6 +15,8 @@ interface SshHostOptions {
   tools?: Record<string, string>;
   /** The home is a file system in memory, with these options: `noexec`, `size=1m`. */
   homeMount?: string;
+  /** Its system has no libatomic. */
+  lacksLibatomic?: boolean;
   /** Lines of sshd_config. */
   config?: readonly string[];
 }
@@ -32,13 +34,16 @@ export interface SshHost {
   logins(): number;
 }
 
+/** A shell command for a mount namespace. */
+export const hideLibatomic = 'mount --bind /dev/null "$(realpath /usr/lib/*-linux-gnu/libatomic.so.1)"';
+
 const user = 4321;
 /** There is no tar, as on minimal systems. */
 const usedTools = 'sh cat chmod df dirname env find gzip head id ln ls mkdir mkfifo mktemp mv readlink rm rmdir uname';
 
 /** A real sshd with an ordinary user, and with a network, processes, home and temporary folders of its own. */
 export async function startSshHost(world: World, options: SshHostOptions = {}): Promise<SshHost> {
-  const { shell = '/bin/bash', node, isBusybox, tools = {}, homeMount, config = [] } = options;
+  const { shell = '/bin/bash', node, isBusybox, tools = {}, homeMount, lacksLibatomic, config = [] } = options;
   const network = namespace(world);
   const [far, near] = [join(world.folder, 'far'), join(world.folder, 'near')];
   for (const folder of [`${far}/far`, `${far}/tools`, near]) mkdirSync(folder, { recursive: true });
@@ -63,6 +68,7 @@ export async function startSshHost(world: World, options: SshHostOptions = {}): 
     ...(node === undefined ? [] : [`: >/home/tools/node && mount --bind ${node} /home/tools/node`]),
     ...(homeMount === undefined ? [] : [`mount -t tmpfs -o ${homeMount},uid=${user} tmpfs /home/far`]),
     ...['/run', '/tmp', '/var/tmp', '/dev/shm'].map((folder) => `mount -t tmpfs tmpfs ${folder}`),
+    ...(lacksLibatomic ? [hideLibatomic] : []),
     'mkdir -m 755 /run/sshd',
   ];
   let log = '';

@@ -70,6 +70,7 @@ jobs:
           package-manager-cache: false
       - run: npm ci --ignore-scripts --no-audit --no-fund
       - run: node scripts/build.mjs
+      - run: sudo apt-get update && sudo apt-get install --yes libatomic1 libatomic1-arm64-cross
       - run: node scripts/bundle.ts linux-x64 linux-arm64 darwin-x64 darwin-arm64
       - name: Try the bundle for this machine
         run: |

@@ -38,12 +38,7 @@ const chosen = (names: string, known: object): string[] => (names === '' ? Objec
 
 /** In their own namespace, the trials can cut the network. */
 async function* inside(args: readonly string[]): AsyncGenerator<string> {
-  const command = [
-    process.execPath,
-    '--disable-warning=ExperimentalWarning',
-    join(import.meta.dirname, 'inside.ts'),
-    ...args,
-  ];
+  const command = [process.execPath, join(import.meta.dirname, 'inside.ts'), ...args];
   const child = spawn('unshare', ['--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh', ...command], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });

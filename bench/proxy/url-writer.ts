@@ -35,7 +35,7 @@ export class UrlWriter {
   }
 
   static async start(world: World, name: WriterName, url: string): Promise<UrlWriter> {
-    const child = fork(import.meta.filename, { execArgv: ['--disable-warning=ExperimentalWarning'] });
+    const child = fork(import.meta.filename, { execArgv: [] });
     world.defer(() => child.kill('SIGKILL'));
     child.send({ name, url });
     const writer = new UrlWriter(name, child);

@@ -4,7 +4,7 @@ import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { homeOf } from '../../packages/rediscue/src/watch/agent/home.ts';
-import { loadSqlite } from '../../packages/rediscue/src/watch/store/sqlite/index.ts';
+import { Database } from '../../packages/rediscue/src/watch/store/sqlite/index.ts';
 import { capabilities } from '../../testbed/capabilities.ts';
 import { chromiumProgram, eventually, freePort, openBrowser, startServer, World } from '../../testbed/index.ts';
 import { childrenOf, processorSeconds, table } from '../measure.ts';
@@ -123,7 +123,7 @@ const mebibytes = (pid: number): string =>
   (Number(/VmRSS:\s+(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024).toFixed(0);
 
 async function gapsIn(home: string): Promise<{ servers: number; longestMs: number }> {
-  const database = (await loadSqlite('built-in'))(join(home, 'watch.db'), () => false);
+  const database = new Database(join(home, 'watch.db'));
   const [row] = database.all<{ servers: number; longestMs: number }>(
     `SELECT count(DISTINCT subject) AS servers, max(gap) AS longestMs
       FROM (SELECT subject, at - lag(at) OVER (PARTITION BY subject ORDER BY at) AS gap FROM raw)`,

@@ -34,7 +34,7 @@ export async function buildClient() {
     });
   try {
     await Promise.all([
-      bundle(entries, { format: 'cjs', platform: 'node', target: 'node20.16' }),
+      bundle(entries, { format: 'cjs', platform: 'node', target: 'node26' }),
       bundle(inBrowsers, { format: 'esm', platform: 'browser', target: 'es2020', outExtension: { '.js': '.mjs' } }),
       writeTypes(join(draft, 'types')),
     ]);
@@ -68,7 +68,7 @@ function writeForBundlers() {
     packages: 'external',
     format: 'esm',
     platform: 'node',
-    target: 'node20.16',
+    target: 'node26',
     logLevel: 'warning',
   });
 }

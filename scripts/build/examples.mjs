@@ -34,16 +34,16 @@ async function shownExamples(list) {
     export const examplesOf = ({ code }) => JSON.parse(shown[code]);`;
 }
 
-/** What the two lists export. Node.js 20 can't import them. */
+/** What the two lists export. As one file, they load faster than as a thousand modules. */
 async function runSources(folder) {
   const { outputFiles } = await build({
     stdin: {
-      contents: `import '../../../../common/older-node.ts'; export * from './index.ts'; export * from './examples.ts';`,
+      contents: "export * from './index.ts'; export * from './examples.ts';",
       resolveDir: folder,
     },
     bundle: true,
     platform: 'node',
-    target: 'node20.16',
+    target: 'node26',
     packages: 'external',
     write: false,
     logLevel: 'error',

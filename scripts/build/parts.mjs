@@ -71,7 +71,7 @@ const packageOf = (file) => /^(.*node_modules\/(?:@[^/]+\/)?[^/]+)\//.exec(file)
 
 /**
  * The chunks in the order in which Node.js would run their sources. esbuild's own order ignores that some files, such
- * as `older-node.ts`, must run first.
+ * as `reflect-metadata`, must run first.
  */
 function inRunningOrder({ inputs, outputs }, programs) {
   const owners = new Map(

@@ -5,7 +5,7 @@ import { withDirectImports } from './direct-imports.mjs';
 import { linkParts } from './parts.mjs';
 import { plugins } from './plugins.mjs';
 
-const common = { bundle: true, platform: 'node', target: 'node20.16', logLevel: 'warning' };
+const common = { bundle: true, platform: 'node', target: 'node26', logLevel: 'warning' };
 
 /** Builds the command line and all that it starts into `folder`. Decision 5 in docs/decisions/ has the reasons. */
 export async function buildProgram(root, folder) {
@@ -26,8 +26,6 @@ export async function buildProgram(root, folder) {
     absWorkingDir: root,
     // Some packages have another version that loads its own files by name, which cannot be bundled.
     mainFields: ['module', 'main'],
-    // A package finds its WebAssembly file beside its own code.
-    define: { __dirname: 'import.meta.dirname' },
     // Each process keeps the text of its code in memory. Names stay and lines are limited, so that stack traces of
     // users are readable. Shorter lines compress worse.
     minifySyntax: true,

@@ -139,7 +139,7 @@ describe('rediscue', () => {
 
   test.for([
     ['run', []],
-    ['common', ['older-node.ts', 'version.ts']],
+    ['common', ['version.ts']],
     ['facts', ['index.ts', 'shared.ts']],
   ] as const)('any other file of %s/ lies in one of its folders', ([folder, beside]) => {
     const loose = filesOf('rediscue').filter((file) => dirname(file) === folder);

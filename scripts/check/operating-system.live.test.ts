@@ -46,6 +46,6 @@ test('no module asks the system anything while it loads', () => {
     .map((file) => join(source, file))
     .filter((file) => /\/os\/[\w-]+\.ts'|'node:os'/.test(readFileSync(file, 'utf8')));
   expect(files.length).toBeGreaterThan(30);
-  const options = ['--disable-warning=ExperimentalWarning', '--input-type=commonjs', '-e', loader];
+  const options = ['--input-type=commonjs', '-e', loader];
   expect(JSON.parse(execFileSync(process.execPath, [...options, ...files], { encoding: 'utf8' }))).toEqual([]);
 });

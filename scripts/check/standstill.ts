@@ -13,7 +13,7 @@ if (started.rediscueStandstill === undefined && debuggerUrl() === undefined) {
   started.rediscueStandstill = new Worker(new URL('./standstill-watcher.ts', import.meta.url), {
     // As long as a test may take.
     workerData: { beats, limitMs: Number(process.env.STANDSTILL_MS ?? 300_000) },
-    execArgv: ['--disable-warning=ExperimentalWarning'],
+    execArgv: [],
   });
   started.rediscueStandstill.unref();
 }

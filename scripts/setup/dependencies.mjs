@@ -4,17 +4,13 @@ import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Path of the pinned Node.js. */
-export const pinnedNode = (root) =>
-  join(root, 'node_modules', 'node', 'bin', process.platform === 'win32' ? 'node.exe' : 'node');
-
 /** Installs the npm packages of the lock file unless exactly these are there. Throws a sentence when that fails. */
 export async function installDependencies(root) {
   const wanted = createHash('sha256')
     .update(readFileSync(join(root, 'package-lock.json')))
     .digest('hex');
   const mark = join(root, 'node_modules', '.rediscue-installed');
-  if (existsSync(mark) && readFileSync(mark, 'utf8') === wanted && existsSync(pinnedNode(root))) return;
+  if (existsSync(mark) && readFileSync(mark, 'utf8') === wanted) return;
   console.error('Installing the npm packages of package-lock.json …');
   // An installation that fails halfway matches no lock file.
   rmSync(mark, { force: true });
@@ -29,9 +25,5 @@ export async function installDependencies(root) {
   });
   const [status] = await once(npm, 'exit');
   if (status !== 0) throw new Error('`npm install` failed; see its output above.');
-  if (!existsSync(pinnedNode(root)))
-    throw new Error(
-      'The pinned Node is missing after `npm install`: npm must be allowed to run install scripts of the package "node".',
-    );
   writeFileSync(mark, wanted);
 }

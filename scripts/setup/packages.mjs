@@ -24,10 +24,9 @@ const managers = [
     refresh: ['update', '-q'],
     install: ['install', '-y', '-q', '--no-install-recommends'],
     server: ['redis-server', 'redis-tools'],
-    atomic: ['libatomic1'],
     environment: { DEBIAN_FRONTEND: 'noninteractive' },
   },
-  { program: 'dnf', install: ['install', '-y'], server: ['valkey'], atomic: ['libatomic'] },
+  { program: 'dnf', install: ['install', '-y'], server: ['valkey'] },
   { program: 'apk', install: ['add'], server: ['redis'] },
   { program: 'pacman', install: ['-S', '--noconfirm'], server: ['valkey'] },
   { program: 'brew', install: ['install'], server: ['redis'], asUser: true },
@@ -52,22 +51,6 @@ export function installServer() {
     );
   install(manager, manager.server);
   if (!hasServer()) throw new Error(`${manager.server.join(' ')} was installed, but no redis-server is on the PATH.`);
-}
-
-/** The pinned Node.js needs this library, and so do npm's scripts, which run on it. Older ones don't bring it. */
-export function installLibatomic() {
-  const manager = managers.find(({ program, atomic }) => atomic && onPath(program));
-  if (process.platform !== 'linux' || !manager) return;
-  // A user's PATH often lacks the folders of ldconfig.
-  const env = { ...process.env, PATH: [process.env.PATH, '/usr/sbin', '/sbin'].join(delimiter) };
-  const { status, stdout } = spawnSync('ldconfig', ['-p'], { encoding: 'utf8', env });
-  // The library may well be there, so this neither installs it nor stops the task.
-  if (status !== 0)
-    console.error(
-      "Can't check for libatomic, because `ldconfig -p` failed. If Node.js doesn't start, run this as root:\n\n" +
-        `    ${[manager.program, ...manager.install, ...manager.atomic].join(' ')}\n`,
-    );
-  else if (!stdout.includes('libatomic.so.1')) install(manager, manager.atomic);
 }
 
 /**

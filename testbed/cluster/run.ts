@@ -18,7 +18,7 @@ const [programs = '', first, ...rest] = process.argv.slice(2);
 const here = import.meta.dirname;
 /** Each checkout has its own cluster. */
 const stateFile = join(programs, `up-${createHash('sha256').update(here).digest('hex').slice(0, 12)}.json`);
-const node = [process.execPath, '--disable-warning=ExperimentalWarning'];
+const node = [process.execPath];
 
 const environment = (folder: string): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/_proxy$/i.test(name))),

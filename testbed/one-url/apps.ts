@@ -39,7 +39,7 @@ export class App {
     const [command, ...args] =
       name === 'redis-py'
         ? [process.env.RUN_PYTHON ?? '/usr/bin/python3', '-c', python, prefix]
-        : [process.execPath, '--disable-warning=ExperimentalWarning', program, name, prefix];
+        : [process.execPath, program, name, prefix];
     const child = spawn(command as string, args, {
       env: { ...process.env, ...trust, REDIS_URL: url },
       stdio: ['ignore', 'pipe', 'inherit'],

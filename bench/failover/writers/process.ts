@@ -14,7 +14,7 @@ export class Writer {
   constructor(world: World, name: WriterName, target: Target) {
     this.name = name;
     this.#child = fork(join(import.meta.dirname, `${name}.ts`), {
-      execArgv: ['--disable-warning=ExperimentalWarning'],
+      execArgv: [],
       serialization: 'advanced',
     });
     world.defer(() => this.#child.kill('SIGKILL'));

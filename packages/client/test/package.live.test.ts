@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'esbuild';
 import { afterAll, expect, test } from 'vitest';
-import { freePort, nodeOf, World } from '../../../testbed/index.ts';
+import { freePort, World } from '../../../testbed/index.ts';
 
 const world = new World();
 afterAll(() => world.end());
@@ -63,9 +63,9 @@ test('an application gets types and code, as an ES module and as CommonJS', asyn
   const installed = join(folder, 'node_modules/@rediscue/client');
   mkdirSync(installed, { recursive: true });
   world.run('tar', ['-xzf', join(world.folder, tarball), '--strip-components=1', '-C', installed]);
-  for (const [name, from] of Object.entries({ '@redis/client': '', ioredis: '', '@types/node': '@oldest-node/node' })) {
+  for (const name of ['@redis/client', 'ioredis', '@types/node']) {
     mkdirSync(join(folder, 'node_modules', name, '..'), { recursive: true });
-    symlinkSync(join(root, 'node_modules', from || name), join(folder, 'node_modules', name));
+    symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   }
   const options = { module: 'nodenext', target: 'es2023', strict: true, types: ['node'], skipLibCheck: false };
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions: options }));
@@ -73,5 +73,5 @@ test('an application gets types and code, as an ES module and as CommonJS', asyn
   world.run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '-p', folder, ...frugally]);
   const url = `redis://127.0.0.1:${await freePort()}`;
   for (const file of ['module.mjs', 'common.cjs'])
-    expect(world.run(nodeOf('20.16.0'), [join(folder, file), url])).toBe('network/nothing-listening\n');
+    expect(world.run(process.execPath, [join(folder, file), url])).toBe('network/nothing-listening\n');
 });

@@ -9,11 +9,13 @@ const sources = join(home, 'src');
 const loader = join(home, 'dist', 'load-part.cjs');
 const isCheckout = fs.existsSync(sources);
 
-// Node.js 24 runs a checkout's sources as well. The function came with 20.16 and 22.3, and the build is made of its calls.
-if (Number.parseInt(process.versions.node, 10) >= 24) run();
-else if (isCheckout) handOver();
-else if (process.getBuiltinModule) run();
-else refuse('Install a newer one from https://nodejs.org.');
+if (Number.parseInt(process.versions.node, 10) >= 26) run();
+else {
+  process.stderr.write(
+    `rediscue: Node.js 26 or newer is needed, but this is ${process.versions.node} (cli/old-node).\n`,
+  );
+  process.exitCode = 2;
+}
 
 function run() {
   const pipe = process.env.REDISCUE_ARGUMENTS;
@@ -55,7 +57,7 @@ function takeArguments(pipe) {
 function shareMemory() {
   const { argv, env, execArgv, execPath, permission, platform } = process;
   const room = '--max-semi-space-size=2';
-  if (platform !== 'linux' || execArgv.includes(room) || !process.execve) return;
+  if (platform !== 'linux' || execArgv.includes(room)) return;
   if (permission?.has('child') === false) return;
   process.removeAllListeners('warning');
   const own = [room, ...execArgv, ...argv.slice(1)];
@@ -81,38 +83,4 @@ function hasNewer(folder, time) {
       ? hasNewer(path, time)
       : !found.name.endsWith('.test.ts') && fs.statSync(path).mtimeMs > time;
   });
-}
-
-function refuse(how) {
-  process.stderr.write(
-    `rediscue: Node.js 20.16, 22.3 or newer is needed, this is ${process.versions.node} (cli/old-node).\n${how}\n`,
-  );
-  process.exitCode = 2;
-}
-
-/** A checkout brings its own Node.js. Whoever waits for this process gets the other one's status. */
-function handOver() {
-  const { spawn } = require('node:child_process');
-  const { constants } = require('node:os');
-  const pinned = pinnedNode(home);
-  if (pinned === null) {
-    process.stderr.write(
-      'rediscue: This checkout is not set up yet: it runs on a Node.js of its own.\nRun `npm install` in it.\n',
-    );
-    process.exitCode = 2;
-    return;
-  }
-  const child = spawn(pinned, [__filename, ...process.argv.slice(2)], { stdio: 'inherit' });
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => child.kill(signal));
-  child.on('error', (error) => {
-    process.stderr.write(`rediscue: ${pinned} could not be started: ${error.message}\n`);
-    process.exitCode = 3;
-  });
-  child.on('exit', (code, signal) => process.exit(code ?? 128 + (constants.signals[signal] ?? 0)));
-}
-
-function pinnedNode(folder) {
-  const file = join(folder, 'node_modules/node/bin', process.platform === 'win32' ? 'node.exe' : 'node');
-  if (fs.existsSync(file)) return file;
-  return dirname(folder) === folder ? null : pinnedNode(dirname(folder));
 }

@@ -47,7 +47,7 @@ test('the SBOM has the bundled packages in their locked versions, and none that 
   );
   expect(metadata).toMatchObject({ component: { purl: `pkg:npm/rediscue@${version}` } });
   const names = components.map(({ name }) => name);
-  expect(names).toEqual(expect.arrayContaining(['zod', 'preact', '@aws-sdk/client-s3', 'node-sqlite3-wasm']));
+  expect(names).toEqual(expect.arrayContaining(['zod', 'preact', '@aws-sdk/client-s3']));
   expect(names.filter((name) => ['vitest', 'esbuild', 'smtp-server'].includes(name))).toEqual([]);
 
   const lock: { packages: Record<string, { version?: string }> } = JSON.parse(read('package-lock.json'));

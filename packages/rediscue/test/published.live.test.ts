@@ -5,26 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Authority } from '../../../testbed/certificates.ts';
 import { freePort, nodeOf, projectFolder, startObjectStore, startServer, World } from '../../../testbed/index.ts';
-import { openStore } from '../src/watch/store/index.ts';
-import { rediscue, runCommand } from './run.ts';
+import { rediscue } from './run.ts';
 import { mailServer, password } from './watch/notices/mail-server.ts';
-
-/** The oldest that package.json allows, and the one that everything else is tested with. */
-const versions = [
-  ...['20.16.0', '22.3.0'].map((version) => ({ version, node: known(version) })),
-  { version: process.versions.node, node: process.execPath },
-];
-
-/** Null without a network: the tests that need it are then skipped, but not under CI. */
-function known(version: string): string | null {
-  try {
-    return nodeOf(version);
-  } catch (error) {
-    if (process.env.CI) throw error;
-    console.warn(error);
-    return null;
-  }
-}
 
 let home: World;
 let installed: string;
@@ -48,22 +30,21 @@ beforeAll(() => {
 });
 afterAll(() => home.end());
 
-for (const { version, node } of versions)
-  describe.skipIf(node === null)(`the published package on Node.js ${version}`, () => {
-    const start = () => {
-      const world = new World();
-      const program = [node ?? '', installed];
-      const run = async (args: string[], folder = world.folder, environment: Record<string, string> = {}) => {
-        const { status, stdout, stderr } = await rediscue(world, args, { program, folder, environment });
-        expect({ args, stderr }).toEqual({ args, stderr: '' });
-        return { status, stdout, json: () => JSON.parse(stdout) };
-      };
-      return { world, run };
+describe('the published package', () => {
+  const start = () => {
+    const world = new World();
+    const program = [process.execPath, installed];
+    const run = async (args: string[], folder = world.folder, environment: Record<string, string> = {}) => {
+      const { status, stdout, stderr } = await rediscue(world, args, { program, folder, environment });
+      expect({ args, stderr }).toEqual({ args, stderr: '' });
+      return { status, stdout, json: () => JSON.parse(stdout) };
     };
+    return { world, run };
+  };
 
-    it('remembers what an agent sees', async () => {
-      await using world = new World();
-      const script = `
+  it('remembers what an agent sees', async () => {
+    await using world = new World();
+    const script = `
         const { default: loader } = await import(${JSON.stringify(join(installed, '../../dist/load-part.cjs'))});
         const { openStore, readStore } = await loader.loadPart('watch/store/index.ts');
         const store = await openStore('data');
@@ -75,132 +56,88 @@ for (const { version, node } of versions)
         const [{ count }] = reader.series({ subject: {}, name: 'redis_up', from: 0, to: 60_000, maxPoints: 2 });
         console.log(count.join(), reader.events().length);
       `;
-      expect(world.run(node ?? '', ['--input-type=module', '-e', script])).toBe('60 1\n');
-    });
+    expect(world.run(process.execPath, ['--input-type=module', '-e', script])).toBe('60 1\n');
+  });
 
-    it('shows help, and finds what is wrong and what is healthy', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      expect(await run(['--version'])).toMatchObject({ status: 0, stdout: expect.stringMatching(/^rediscue \d/) });
-      expect(await run(['--help'])).toMatchObject({ status: 0, stdout: expect.stringContaining('diagnose') });
+  it('shows help, and finds what is wrong and what is healthy', async () => {
+    const { world, run } = start();
+    await using _ = world;
+    expect(await run(['--version'])).toMatchObject({ status: 0, stdout: expect.stringMatching(/^rediscue \d/) });
+    expect(await run(['--help'])).toMatchObject({ status: 0, stdout: expect.stringContaining('diagnose') });
 
-      const server = await startServer(world);
-      const healthy = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` }, 'healthy');
-      const broken = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${await freePort()}\n` }, 'broken');
-      const good = await run(['diagnose', '--json'], healthy);
-      expect({ status: good.status, report: good.json() }).toMatchObject({ status: 0, report: { status: 'healthy' } });
-      const bad = await run(['diagnose', '--json'], broken);
-      expect({ status: bad.status, report: bad.json() }).toMatchObject({ status: 1, report: { status: 'down' } });
+    const server = await startServer(world);
+    const healthy = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` }, 'healthy');
+    const broken = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${await freePort()}\n` }, 'broken');
+    const good = await run(['diagnose', '--json'], healthy);
+    expect({ status: good.status, report: good.json() }).toMatchObject({ status: 0, report: { status: 'healthy' } });
+    const bad = await run(['diagnose', '--json'], broken);
+    expect({ status: bad.status, report: bad.json() }).toMatchObject({ status: 1, report: { status: 'down' } });
 
-      const compose =
-        'services:\n  app:\n    image: node\n    environment:\n      REDIS_URL: redis://localhost:6379\n  ' +
-        'cache:\n    image: redis:7.4\n';
-      const audit = await run(['audit', '--json'], projectFolder(world, { 'compose.yaml': compose }, 'files'));
-      expect({ status: audit.status, cause: audit.json().rootCauses[0].code }).toEqual({
-        status: 1,
-        cause: 'config/localhost-in-container',
-      });
-    });
-
-    it('sends a mail, with a login over STARTTLS', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      const authority = new Authority(world);
-      const { certificate, key } = authority.issue('mail');
-      const files = { cert: readFileSync(certificate), key: readFileSync(key), disabledCommands: [] };
-      const { mails, settings } = await mailServer(world, files);
-      const channel = { service: 'email', ...settings, tls: true, username: 'redis', passwordEnv: 'MAIL_PASSWORD' };
-      const folder = projectFolder(world, { 'rediscue.yaml': JSON.stringify({ watch: { notify: [channel] } }) });
-      const environment = { MAIL_PASSWORD: password, NODE_EXTRA_CA_CERTS: authority.certificate };
-      expect(await run(['watch', 'test-alert'], folder, environment)).toMatchObject({ status: 0 });
-      expect(mails[0]).toEqual({ recipients: ['ops@example.com'], text: expect.stringMatching(/^Subject: /m) });
-    });
-
-    it('backs up to a bucket, and restores from it', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      const bucket = await startObjectStore(world);
-      const environment = { ...bucket.environment, AWS_EC2_METADATA_DISABLED: 'true' };
-      const server = await startServer(world);
-      const url = `redis://127.0.0.1:${server.port}`;
-      // Enough for an upload in parts, also after compression.
-      for (let key = 0; key < 20; key++) await server.call('SET', `image:${key}`, randomBytes(1024 * 1024));
-      const digest = String(await server.call('DEBUG', 'DIGEST'));
-      const backup = (...args: string[]) =>
-        run(['backup', ...args, '--store', bucket.url, '--json'], world.folder, environment);
-      expect(await backup('create', url)).toMatchObject({ status: 0 });
-      expect(bucket.requests).toContainEqual(expect.stringMatching(/^POST /));
-      await server.call('FLUSHALL');
-      expect(await backup('restore', 'latest', '--to', url, '--no-backup', '--yes')).toMatchObject({ status: 0 });
-      expect(String(await server.call('DEBUG', 'DIGEST'))).toBe(digest);
-    });
-
-    it('backs up a server with TLS', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      const authority = new Authority(world);
-      const { certificate, key } = authority.issue('redis');
-      const port = String(await freePort());
-      const config = { 'tls-port': port, 'tls-cert-file': certificate, 'tls-key-file': key, 'tls-auth-clients': 'no' };
-      const server = await startServer(world, { config });
-      // With TLS, a socket holds several pieces of such a snapshot at once. Node.js 26 returns one for each read.
-      await server.call('DEBUG', 'POPULATE', '20000', 'page', '200');
-      const environment = { NODE_EXTRA_CA_CERTS: authority.certificate };
-      const create = ['backup', 'create', `rediss://127.0.0.1:${port}`, '--json'];
-      expect(await run(create, world.folder, environment)).toMatchObject({ status: 0 });
-      expect(await run(['backup', 'verify', 'latest', '--json'])).toMatchObject({ status: 0 });
-    });
-
-    // The same programs from this checkout do it with this Node.js in other tests.
-    if (node === process.execPath) return;
-
-    it('says that it needs a newer Node.js beside an agent that has one', async () => {
-      await using world = new World();
-      const store = await openStore(join(world.folder, '.rediscue/watch'));
-      try {
-        const { status, stderr } = await rediscue(world, ['alerts'], { program: [node ?? '', installed] });
-        expect({ status, stderr }).toEqual({ status: 3, stderr: expect.stringContaining('(watch/older-node)') });
-      } finally {
-        await store.close();
-      }
-    });
-
-    it('starts a stack and stops it', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      const port = String(await freePort());
-      try {
-        expect(
-          (await run(['up', '--detach', '--yes', '--topology', 'standalone', '--port', port, '--json'])).status,
-        ).toBe(0);
-        expect((await run(['status', '--json'])).status).toBe(0);
-      } finally {
-        expect((await run(['down', '--yes', '--json'])).status).toBe(0);
-      }
-    });
-
-    it('saves a server, and restores what another version saved', async () => {
-      const { world, run } = start();
-      await using _ = world;
-      const server = await startServer(world);
-      const client = await server.client();
-      const url = `redis://127.0.0.1:${server.port}`;
-      // Longer than what is compressed in one go, and not all of it alike.
-      for (let key = 0; key < 40; key++)
-        await client.call('SET', `page:${key}`, Array.from({ length: 2000 }, (_, line) => `${key * line}`).join(' '));
-      const digest = String(await client.call('DEBUG', 'DIGEST'));
-      const here = (args: string[]) => runCommand(world, args);
-      for (const [save, restore] of [
-        [run, here],
-        [here, run],
-      ] as const) {
-        expect(await save(['backup', 'create', url, '--to', 'backups'])).toMatchObject({ status: 0 });
-        await client.call('FLUSHALL');
-        expect(
-          await restore(['backup', 'restore', 'latest', '--from', 'backups', '--to', url, '--no-backup', '--yes']),
-        ).toMatchObject({ status: 0 });
-        expect(String(await client.call('DEBUG', 'DIGEST'))).toBe(digest);
-      }
-      client.close();
+    const compose =
+      'services:\n  app:\n    image: node\n    environment:\n      REDIS_URL: redis://localhost:6379\n  ' +
+      'cache:\n    image: redis:7.4\n';
+    const audit = await run(['audit', '--json'], projectFolder(world, { 'compose.yaml': compose }, 'files'));
+    expect({ status: audit.status, cause: audit.json().rootCauses[0].code }).toEqual({
+      status: 1,
+      cause: 'config/localhost-in-container',
     });
   });
+
+  it('sends a mail, with a login over STARTTLS', async () => {
+    const { world, run } = start();
+    await using _ = world;
+    const authority = new Authority(world);
+    const { certificate, key } = authority.issue('mail');
+    const files = { cert: readFileSync(certificate), key: readFileSync(key), disabledCommands: [] };
+    const { mails, settings } = await mailServer(world, files);
+    const channel = { service: 'email', ...settings, tls: true, username: 'redis', passwordEnv: 'MAIL_PASSWORD' };
+    const folder = projectFolder(world, { 'rediscue.yaml': JSON.stringify({ watch: { notify: [channel] } }) });
+    const environment = { MAIL_PASSWORD: password, NODE_EXTRA_CA_CERTS: authority.certificate };
+    expect(await run(['watch', 'test-alert'], folder, environment)).toMatchObject({ status: 0 });
+    expect(mails[0]).toEqual({ recipients: ['ops@example.com'], text: expect.stringMatching(/^Subject: /m) });
+  });
+
+  it('backs up to a bucket, and restores from it', async () => {
+    const { world, run } = start();
+    await using _ = world;
+    const bucket = await startObjectStore(world);
+    const environment = { ...bucket.environment, AWS_EC2_METADATA_DISABLED: 'true' };
+    const server = await startServer(world);
+    const url = `redis://127.0.0.1:${server.port}`;
+    // Enough for an upload in parts, also after compression.
+    for (let key = 0; key < 20; key++) await server.call('SET', `image:${key}`, randomBytes(1024 * 1024));
+    const digest = String(await server.call('DEBUG', 'DIGEST'));
+    const backup = (...args: string[]) =>
+      run(['backup', ...args, '--store', bucket.url, '--json'], world.folder, environment);
+    expect(await backup('create', url)).toMatchObject({ status: 0 });
+    expect(bucket.requests).toContainEqual(expect.stringMatching(/^POST /));
+    await server.call('FLUSHALL');
+    expect(await backup('restore', 'latest', '--to', url, '--no-backup', '--yes')).toMatchObject({ status: 0 });
+    expect(String(await server.call('DEBUG', 'DIGEST'))).toBe(digest);
+  });
+
+  it('backs up a server with TLS', async () => {
+    const { world, run } = start();
+    await using _ = world;
+    const authority = new Authority(world);
+    const { certificate, key } = authority.issue('redis');
+    const port = String(await freePort());
+    const config = { 'tls-port': port, 'tls-cert-file': certificate, 'tls-key-file': key, 'tls-auth-clients': 'no' };
+    const server = await startServer(world, { config });
+    // With TLS, a socket holds several pieces of such a snapshot at once. Node.js 26 returns one for each read.
+    await server.call('DEBUG', 'POPULATE', '20000', 'page', '200');
+    const environment = { NODE_EXTRA_CA_CERTS: authority.certificate };
+    const create = ['backup', 'create', `rediss://127.0.0.1:${port}`, '--json'];
+    expect(await run(create, world.folder, environment)).toMatchObject({ status: 0 });
+    expect(await run(['backup', 'verify', 'latest', '--json'])).toMatchObject({ status: 0 });
+  });
+
+  it('says in one line that an older Node.js is too old', async () => {
+    const version = '20.20.2';
+    await using world = new World();
+    expect(await rediscue(world, ['diagnose'], { program: [nodeOf(version), installed] })).toMatchObject({
+      status: 2,
+      stderr: `rediscue: Node.js 26 or newer is needed, but this is ${version} (cli/old-node).\n`,
+    });
+  });
+});

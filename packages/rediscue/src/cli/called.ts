@@ -1,5 +1,4 @@
 // The process that answers one call of the agent: see `watch/calls/call.ts`.
-import '../common/older-node.ts';
 import { endNow } from '../common/os/exit.ts';
 import type { CallMessage } from '../watch/calls/contract.ts';
 import { answerCall, handlers } from './calls.ts';

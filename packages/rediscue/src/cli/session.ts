@@ -2,15 +2,14 @@
 // The parent sends a `Request`, and gets a `Reply` with its number.
 
 import { unattendedContext } from '../common/command/context.ts';
-import { knownPasswords } from '../common/secrets/known-passwords.ts';
-import { countingCommands } from '../redis/sent-commands.ts';
-import { answerCall } from './calls.ts';
-import { letHeapGrowAtExit } from './small-heap.ts';
-import '../common/older-node.ts';
 import { shareProcess } from '../common/os/shared-process.ts';
+import { knownPasswords } from '../common/secrets/known-passwords.ts';
 import { forgetSecrets } from '../common/secrets/known-secrets.ts';
+import { countingCommands } from '../redis/sent-commands.ts';
 import { failed, readProject } from '../watch/agent/read-project.ts';
 import type { CommandEnvironment, Question, Request, Result } from '../watch/agent/session-messages.ts';
+import { answerCall } from './calls.ts';
+import { letHeapGrowAtExit } from './small-heap.ts';
 
 shareProcess();
 

@@ -1,4 +1,3 @@
-import '../common/older-node.ts';
 import { version } from '../common/version.ts';
 
 const argv = process.argv.slice(2);

@@ -128,8 +128,7 @@ export class Connection {
       });
       timer.unref();
     };
-    // A signal of its own: Node.js 20 warns of more than ten listeners, and a cluster may have more servers.
-    const stopListening = this.#endWith(signal && AbortSignal.any([signal]));
+    const stopListening = this.#endWith(signal);
     if (this.#lost) return;
     look(null, 0);
     this.#removeLimit = () => {

@@ -32,11 +32,9 @@ test('it exits with the process that started it, however that exits', async () =
     const server = await ScratchServer.prepare(${JSON.stringify(serverBinary)}, ${JSON.stringify(world.folder)}, new AbortController().signal);
     console.log(await server.start(''), server.folder);
     setInterval(() => undefined, 1000);`;
-  const child = spawn(
-    process.execPath,
-    ['--disable-warning=ExperimentalWarning', '--input-type=module', '-e', program],
-    { stdio: ['ignore', 'pipe', 'inherit'] },
-  );
+  const child = spawn(process.execPath, ['--input-type=module', '-e', program], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+  });
   let said = '';
   child.stdout.on('data', (chunk) => {
     said += chunk;

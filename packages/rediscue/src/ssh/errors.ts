@@ -31,11 +31,11 @@ const toOtherPlace = (host: string, make: string): string =>
     : `Make this folder, and run your command again. Rediscue then goes there:\n  ${ssh(host, make)}`;
 
 const waysToNode = {
-  musl: 'Install Node.js there as root, on Alpine with `apk add nodejs`, or name a build for musl with --node.',
+  musl: 'As root, install Node.js 26 (Alpine: `apk add nodejs-current`), or name a build for musl with --node.',
   'old-glibc':
     'The official Node.js needs glibc 2.28. https://unofficial-builds.nodejs.org has builds for glibc 2.17: ' +
-    'download one, version 22 or newer, and name it with --node.',
-  other: 'Install Node.js 22 or newer there, or name a build for that system with --node.',
+    'download one, version 26 or newer, and name it with --node.',
+  other: 'Install Node.js 26 or newer there, or name a build for that system with --node.',
 };
 
 export const sshErrors = defineErrors({
@@ -150,7 +150,15 @@ export const sshErrors = defineErrors({
     when: "The Node.js that was copied doesn't run on the far machine, or is too old. It is removed again.",
     say: ({ host, why }: Why & { system: string }) => `this Node.js doesn't run on ${host}: ${why}`,
     hint: ({ host, system }: Why & { system: string }) =>
-      `Name a Node.js 22 or newer for ${system} with --node.\n${byTunnel(host)}`,
+      `Name a Node.js 26 or newer for ${system} with --node.\n${byTunnel(host)}`,
+  },
+  noLibatomic: {
+    code: 'ssh/no-libatomic',
+    exit: 3,
+    when: "The far machine lacks the library libatomic, which Node.js needs, and it couldn't be provided without root.",
+    say: ({ host }: Host & { install: string }) => `${host} lacks libatomic, which Node.js needs`,
+    hint: ({ host, install }: Host & { install: string }) =>
+      `Install it, and run your command again:\n  ${ssh(host, `sudo ${install}`, '-t')}\n${byTunnel(host)}`,
   },
   stepFailed: {
     code: 'ssh/set-up-failed',

@@ -10,11 +10,12 @@ import { type NodeRequest, nodesFor } from './choose-node.ts';
 import { sshErrors } from './errors.ts';
 import { type FarShell, lastLine, valuesIn } from './far-shell.ts';
 import { type FolderFile, folderFiles, nodePath } from './folder.ts';
-import { inspectMachine, requireNewNode } from './machine.ts';
+import { addOwnFolderToPath, libatomicName, readOwnLibatomic } from './libatomic.ts';
+import { inspectMachine, type Machine, requireNewNode } from './machine.ts';
 import { findPlace, makeDraft, noPlace, systemsReason } from './place.ts';
 
 /** About the size of the program `node`, which is known only after a download. */
-const nodeBytes = 125 * mebibyte;
+const nodeBytes = 150 * mebibyte;
 
 /** Makes sure that the far machine has this build, and returns its folder there. */
 export async function install(far: FarShell, request: NodeRequest, context: Context): Promise<string> {
@@ -32,7 +33,7 @@ export async function install(far: FarShell, request: NodeRequest, context: Cont
     const ownBytes = files.reduce((sum, { content }) => sum + content.length, 0);
     const neededBytes = ownBytes + (found === null ? nodeBytes : 0);
     const copy = { far, request, place, neededBytes, draft: await makeDraft(far, place, neededBytes) };
-    await copyFolder(files, found ?? (await copyNode(nodes, machine.system, copy)), folder, copy);
+    await copyFolder(files, found ?? (await copyNode(nodes, machine, copy)), folder, copy);
     const withNode = found === null ? 'and Node.js are' : 'is';
     request.note?.(
       `Rediscue ${version} ${withNode} now in ${place} on ${far.host} (${bytes(neededBytes)}). ` +
@@ -84,23 +85,57 @@ async function send(what: string, content: Buffer, script: string, copy: Copy): 
 }
 
 /** Returns the path of the first one that runs there. Later versions of Rediscue use it too, until it is outdated. */
-async function copyNode(nodes: readonly (() => Promise<Buffer>)[], system: string, copy: Copy): Promise<string> {
+async function copyNode(nodes: readonly (() => Promise<Buffer>)[], machine: Machine, copy: Copy): Promise<string> {
   const { far, place, draft } = copy;
-  const file = quoted(`${draft}/node`);
+  const [file, library] = [quoted(`${draft}/node`), quoted(`${draft}/${libatomicName}`)];
   const flush = "fs.fsyncSync(fs.openSync(process.execPath, 'r'))";
   const check = `${requireNewNode}; ${flush}; console.log('version=' + process.version)`;
+  const tryNode = async (node: Buffer): Promise<string> => {
+    await send('Node.js', node, `rm -f ${file} && gzip -d >${file} && chmod 755 ${file}`, copy);
+    return (await far.run(`${file} -e ${quoted(check)}`)).output;
+  };
   let why = '';
   for (const read of nodes) {
-    await send('Node.js', await read(), `rm -f ${file} && gzip -d >${file} && chmod 755 ${file}`, copy);
-    const { output } = await far.run(`${file} -e ${quoted(check)}`);
+    const node = await read();
+    let output = await tryNode(node);
+    if (output.includes(libatomicName)) {
+      await provideLibatomic(library, machine, copy);
+      output = await tryNode(addOwnFolderToPath(node));
+      if (output.includes(libatomicName)) throw await lackOfLibatomic(far);
+    }
     const its = valuesIn(output).version;
     why = lastLine(output.replaceAll(`${draft}/`, '')) || 'it printed nothing';
     if (its === undefined || !/^v[\w.-]+$/.test(its)) continue;
-    const folder = `${place}/node-${its}`;
-    await far.ask(`mkdir -p ${quoted(folder)} && mv -f ${file} ${quoted(folder)}/`);
-    return `${folder}/node`;
+    const folder = quoted(`${place}/node-${its}`);
+    await far.ask(
+      `mkdir -p ${folder} && { [ ! -e ${library} ] || mv -f ${library} ${folder}/; } && mv -f ${file} ${folder}/`,
+    );
+    return `${place}/node-${its}/node`;
   }
-  throw sshErrors.nodeFails({ host: far.host, why, system });
+  throw sshErrors.nodeFails({ host: far.host, why, system: machine.system });
+}
+
+/** From this machine if it is of the same kind. Otherwise from Debian's package, which any user may download. */
+async function provideLibatomic(file: string, { platform }: Machine, copy: Copy): Promise<void> {
+  const own = platform === `${process.platform}-${process.arch}` ? await readOwnLibatomic() : null;
+  if (own !== null) return send('libatomic', own, `gzip -d >${file}`, copy);
+  const { ok } = await copy.far.run(`cd ${quoted(copy.draft)} &&
+apt-get download -q -o Acquire::Retries=0 -o Acquire::http::Timeout=10 libatomic1 && dpkg-deb -x libatomic1_*.deb . &&
+cat usr/lib/*/${libatomicName} >${file}`);
+  if (!ok) throw await lackOfLibatomic(copy.far);
+}
+
+async function lackOfLibatomic(far: FarShell): Promise<Error> {
+  const { output } = await far.run('for each in dnf yum zypper apk; do command -v $each && break; done');
+  const commands = {
+    dnf: 'dnf install libatomic',
+    yum: 'yum install libatomic',
+    zypper: 'zypper install libatomic1',
+    apk: 'apk add libatomic',
+  };
+  const [, install = 'apt-get install libatomic1'] =
+    Object.entries(commands).find(([name]) => output.includes(`/${name}`)) ?? [];
+  return sshErrors.noLibatomic({ host: far.host, install });
 }
 
 /** Minimal systems have no tar. The input is a line that lists the files, and then their contents. */

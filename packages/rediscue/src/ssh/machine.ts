@@ -25,11 +25,11 @@ const processors: Partial<Record<string, string>> = {
   s390x: 's390x',
 };
 
-/** JavaScript that ends a Node.js that is too old. The function came with 20.16 and 22.3. */
-export const requireNewNode = `if (!process.getBuiltinModule) {
+/** JavaScript that ends a Node.js that is too old. */
+export const requireNewNode = `if (parseInt(process.versions.node) < 26) {
   console.log('version ' + process.versions.node + ' is too old'); process.exit(1) }`;
 
-/** JavaScript that ends an older Node.js of our line or the pinned one, unless we would only copy it again. */
+/** JavaScript that ends a Node.js that is older than ours or the pinned one, in the same line. */
 const requireFixes = `const order = (version) => version.replace(/[0-9]+/g, (number) => number.padStart(4));
 const [its, pinned, ours] = [process.versions.node, '${nodeVersion}', '${process.versions.node}'].map(order);
 if ([pinned, ours].some((each) => parseInt(its) === parseInt(each) && its < each) && its !== ours) {

@@ -9,11 +9,8 @@ import { mebibyte } from '../common/text/bytes.ts';
 import { minuteMs } from '../common/time/duration.ts';
 import { sshErrors } from './errors.ts';
 
-/**
- * The Node.js that we carry to other machines, in a bundle or by ssh. Later lines need libatomic, which a server may
- * lack and only root can install.
- */
-export const nodeVersion = '24.24.1';
+/** The Node.js of bundles and images, and the one that `rediscue ssh` downloads. */
+export const nodeVersion = '26.15.1';
 
 /** `platform` is a name such as `linux-x64`. */
 export const archiveName = (platform: string): string => `node-v${nodeVersion}-${platform}.tar.gz`;

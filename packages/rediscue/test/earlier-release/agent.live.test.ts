@@ -20,25 +20,32 @@ function earlierProject(world: World): { folder: string; home: string } {
   return { folder, home };
 }
 
-test.for(['built-in', 'webassembly'] as const)(
-  'the file of an earlier agent that is still running is read, and stays as it is: %s',
-  async (engine) => {
-    await using world = new World();
-    const { folder, home } = earlierProject(world);
-    const release = await claim(home, engine);
-    try {
-      // Not apart: it has to see this process.
-      const alerts = await rediscue(world, ['alerts'], { folder });
-      expect(alerts.stdout, alerts.stderr).toMatch(/its memory is full.*incident 054bce7c/s);
-      const store = await readStore(home);
-      expect(store.traffic()).toEqual([]);
-      store.close();
-    } finally {
-      release();
-    }
-    expect(readFileSync(join(home, 'watch.db')).equals(saved)).toBe(true);
-  },
-);
+test('the file of an earlier agent that is still running is read, and stays as it is', async () => {
+  await using world = new World();
+  const { folder, home } = earlierProject(world);
+  const release = await claim(home);
+  try {
+    // Not apart: it has to see this process.
+    const alerts = await rediscue(world, ['alerts'], { folder });
+    expect(alerts.stdout, alerts.stderr).toMatch(/its memory is full.*incident 054bce7c/s);
+    const store = await readStore(home);
+    expect(store.traffic()).toEqual([]);
+    store.close();
+  } finally {
+    release();
+  }
+  expect(readFileSync(join(home, 'watch.db')).equals(saved)).toBe(true);
+});
+
+test("the file of an agent whose locks we can't see isn't opened", async () => {
+  await using world = new World();
+  const { folder, home } = earlierProject(world);
+  using _ = { [Symbol.dispose]: await claim(home) };
+  const file = join(home, 'agent.json');
+  writeFileSync(file, readFileSync(file, 'utf8').replace('built-in', 'webassembly'));
+  const alerts = await rediscue(world, ['alerts'], { folder });
+  expect(alerts).toMatchObject({ status: 3, stderr: expect.stringContaining('(watch/older-node)') });
+});
 
 test('an agent goes on with everything that an earlier one stored', async () => {
   await using world = new World();

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { can, eventually, type SshHost, startSshHost, World } from '../../../../testbed/index.ts';
 import { version } from '../../src/common/version.ts';
+import { readOwnLibatomic } from '../../src/ssh/libatomic.ts';
 import { nodeVersion } from '../../src/ssh/official-node.ts';
 import { onTerminal } from '../on-terminal.ts';
 import { type RunOptions, rediscue } from '../run.ts';
@@ -54,8 +55,8 @@ async function mirror(world: World, archive: string) {
 }
 
 /** Leaves what an earlier Rediscue copied: this Node.js, which says that it is the first of its line. */
-function leaveOutdatedNode(host: SshHost, line = nodeVersion): void {
-  const first = line.replace(/\..*/, '.0.0');
+function leaveOutdatedNode(host: SshHost): void {
+  const first = nodeVersion.replace(/\..*/, '.0.0');
   const folder = `.local/share/rediscue/node-v${first}`;
   host.run(`mkdir -p ${folder}`);
   const write = (name: string, text: string) => writeFileSync(join(host.home, folder, name), text, { mode: 0o755 });
@@ -86,10 +87,34 @@ describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, 
     expect(await call(world, host)).toMatchObject({ ...works, said: expect.not.stringContaining('Node.js') });
   });
 
-  test.each([nodeVersion, process.versions.node])('a new Node.js in place of our copy from before %s', async (line) => {
+  test('libatomic, if the far machine lacks it', async () => {
+    await using world = new World();
+    const host = await startSshHost(world, { lacksLibatomic: true });
+    expect(await call(world, host)).toMatchObject(works);
+    // Units and sudo start it without our launcher and environment.
+    expect(host.run(`env -i .local/share/rediscue/node-${process.version}/node -p 6*7`)).toBe('42\n');
+  });
+
+  test("libatomic from the far machine's packages, or else the command that installs it", async () => {
+    await using world = new World();
+    const tools = {
+      ...otherProcessor.tools,
+      'apt-get': '[ -e ~/has-mirror ] && : >libatomic1_12_s390x.deb',
+      'dpkg-deb': 'mkdir -p usr/lib/s390x && cat ~/libatomic >usr/lib/s390x/libatomic.so.1',
+    };
+    const host = await startSshHost(world, { tools, lacksLibatomic: true });
+    const flags = ['--node', process.execPath];
+    const { status, said } = await call(world, host, flags);
+    expect([status, said, copies(host)]).toEqual([3, expect.stringContaining('sudo apt-get install libatomic1'), []]);
+    writeFileSync(join(host.home, 'libatomic'), (await readOwnLibatomic()) ?? '');
+    writeFileSync(join(host.home, 'has-mirror'), '');
+    expect(await call(world, host, flags)).toMatchObject(works);
+  });
+
+  test('a new Node.js in place of our outdated copy', async () => {
     await using world = new World();
     const host = await startSshHost(world, { tools: { node: 'exit 1' } });
-    leaveOutdatedNode(host, line);
+    leaveOutdatedNode(host);
     expect(await call(world, host)).toMatchObject({ ...works, said: expect.stringContaining('and Node.js are now') });
     expect(copies(host)).toContain(`node-${process.version}`);
   });

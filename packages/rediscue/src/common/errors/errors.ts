@@ -420,7 +420,7 @@ export const errors = defineErrors({
     code: 'cli/old-node',
     exit: 2,
     when: 'Your Node.js is too old.',
-    say: ({ version }: { version: string }) => `Rediscue needs Node.js 20.16, 22.3 or newer, but this is ${version}`,
+    say: ({ version }: { version: string }) => `Rediscue needs Node.js 26 or newer, but this is ${version}`,
   },
   unusableFile: {
     code: 'rediscue/file-unusable',

@@ -3,7 +3,6 @@
  * programs.
  */
 export function cpuMs(): number {
-  // Before Node.js 23.9 only the whole process can be asked.
-  const { user, system } = process.threadCpuUsage?.() ?? process.cpuUsage();
+  const { user, system } = process.threadCpuUsage();
   return (user + system) / 1000;
 }

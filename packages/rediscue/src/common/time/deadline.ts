@@ -1,5 +1,3 @@
-import { setMaxListeners } from 'node:events';
-
 /** A limit of time that has not passed yet. */
 export interface Deadline {
   /** Cancels the deadline, once the work has finished in time. */
@@ -53,16 +51,10 @@ export function deadline(ms: number, onTime: () => void): Deadline {
   };
 }
 
-/**
- * A signal that is aborted when another one is, or after `ms` as `deadline` counts them. `AbortSignal.timeout` inside
- * `AbortSignal.any` won't do: Node.js 20 collects it as garbage, and then it never fires.
- */
+/** A signal that is aborted when another one is, or after `ms` as `deadline` counts them. */
 export function signalWithin(ms: number, signal: AbortSignal): AbortSignal {
   const over = new AbortController();
   const limit = deadline(ms, () => over.abort(new DOMException(`not within ${Math.round(ms)} ms`, 'TimeoutError')));
   limit.unref();
-  const within = AbortSignal.any([signal, over.signal]);
-  // One limit often covers many requests. Node.js 20 and 22 would warn about a leak.
-  setMaxListeners(0, within);
-  return within;
+  return AbortSignal.any([signal, over.signal]);
 }

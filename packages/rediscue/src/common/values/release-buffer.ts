@@ -4,5 +4,5 @@
  */
 export function releaseBuffer({ buffer, byteLength }: ArrayBufferView): void {
   // A part of something larger is not ours alone.
-  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer?.(0);
+  if (buffer instanceof ArrayBuffer && buffer.byteLength === byteLength) buffer.transfer(0);
 }

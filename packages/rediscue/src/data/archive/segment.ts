@@ -1,6 +1,6 @@
+import { constants, createZstdCompress, createZstdDecompress } from 'node:zlib';
 import { z } from 'zod';
 import { dayMs } from '../../common/time/duration.ts';
-import { createZstdCompress, createZstdDecompress, parameter } from '../../common/zstd/index.ts';
 import { encryptionErrors } from '../backup/encryption/errors.ts';
 import { type ContentTransform, encryptedEnding } from '../backup/encryption/index.ts';
 import type { ReadableStore } from '../backup/shard-content.ts';
@@ -70,8 +70,8 @@ const Head = z.object({
 
 const parameters = {
   // The server needs this processor more than the store needs its last tenth.
-  [parameter.compressionLevel]: 1,
-  [parameter.checksumFlag]: 1,
+  [constants.ZSTD_c_compressionLevel]: 1,
+  [constants.ZSTD_c_checksumFlag]: 1,
 };
 
 /** The object that a segment becomes: the times in a frame of their own, then the compressed stream. */
@@ -121,11 +121,9 @@ export async function readSegment(
   const start = object.length < frameHeadBytes ? 0 : frameHeadBytes + object.readUInt32LE(4);
   const head = documentIn(Head, object.toString('utf8', frameHeadBytes, start));
   if (head === null) throw unreadable('it is nothing that this version knows');
-  const bytes = await whole(createZstdDecompress({}).end(object.subarray(start)), maxReadBytes).catch(
-    (error: Error) => {
-      throw unreadable(error.message, error);
-    },
-  );
+  const bytes = await whole(createZstdDecompress().end(object.subarray(start)), maxReadBytes).catch((error: Error) => {
+    throw unreadable(error.message, error);
+  });
   if (bytes.length !== to - from) throw unreadable('it is not as long as its name says');
   return {
     from,

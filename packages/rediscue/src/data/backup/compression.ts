@@ -1,19 +1,19 @@
 import { finished, type Transform } from 'node:stream';
-import { createZstdCompress, createZstdDecompress, fastStrategy, parameter } from '../../common/zstd/index.ts';
+import { constants, createZstdCompress, createZstdDecompress } from 'node:zlib';
 
 /** Each piece goes to another thread and back: small ones are collected first. */
 const pieceBytes = { compressed: 1024 * 1024, decompressed: 128 * 1024 };
 
 const parameters = {
-  [parameter.compressionLevel]: 1,
-  [parameter.strategy]: fastStrategy,
-  [parameter.minMatch]: 6,
+  [constants.ZSTD_c_compressionLevel]: 1,
+  [constants.ZSTD_c_strategy]: constants.ZSTD_fast,
+  [constants.ZSTD_c_minMatch]: 6,
   // The table and the window have to stay in a core's own cache. Together they take half a mebibyte. With a window four
   // times as long, and a table of twice the size, the result is 1 % smaller, and takes half as long again.
-  [parameter.hashLog]: 16,
-  [parameter.windowLog]: 18,
+  [constants.ZSTD_c_hashLog]: 16,
+  [constants.ZSTD_c_windowLog]: 18,
   // Unpacking then shows whether a bit was changed.
-  [parameter.checksumFlag]: 1,
+  [constants.ZSTD_c_checksumFlag]: 1,
 };
 
 export const compressed = (content: AsyncIterable<Buffer>): AsyncIterable<Buffer> =>

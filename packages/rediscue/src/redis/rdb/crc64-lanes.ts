@@ -82,7 +82,7 @@ export interface Crc64Lanes {
   bytes: Uint8Array;
 }
 
-/** The part that is used: the types of Node.js 20 know only the name. */
+/** The part that is used: only the types for browsers describe it. */
 const { WebAssembly: machine } = globalThis as unknown as {
   WebAssembly?: {
     Module: new (program: Uint8Array) => object;

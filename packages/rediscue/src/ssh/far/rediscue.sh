@@ -14,7 +14,7 @@ inside=$(CDPATH='' cd -P "$(dirname "$self")/../libexec" && pwd) || exit 3
 if ! why=$("$inside/node" --version 2>&1); then
   printf '%s\n' "rediscue: The Node.js of this folder doesn't run on this machine ($(uname -sm))." "$why" \
     'Use the archive for this system and processor. On Linux, it needs glibc 2.28 or newer.' \
-    "Or put another Node.js, 20.16 or newer, in its place: $inside/node" >&2
+    "Or put another Node.js, 26 or newer, in its place: $inside/node" >&2
   exit 3
 fi
 exec "$inside/node" "$inside/rediscue/bin/rediscue.js" "$@"

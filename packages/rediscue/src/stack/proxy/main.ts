@@ -1,5 +1,4 @@
 // The proxy's program: `main.ts FOLDER`. The supervisor starts it, and starts it again when it exits.
-import '../../common/older-node.ts';
 import { secretsOf } from '../files/secrets.ts';
 import { layout as layoutOf } from '../layout.ts';
 import { markOwn } from '../processes/marked.ts';

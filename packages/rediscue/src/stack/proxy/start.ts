@@ -8,4 +8,4 @@ import type { Member } from '../stack.ts';
 const program = fileURLToPath(new URL(import.meta.url.endsWith('.ts') ? './main.ts' : './proxy.mjs', import.meta.url));
 
 export const startProxy = (layout: Layout, proxy: Member): ChildProcess =>
-  startMember(layout, proxy, process.execPath, ['--disable-warning=ExperimentalWarning', program, layout.folder]);
+  startMember(layout, proxy, process.execPath, [program, layout.folder]);

@@ -28,7 +28,7 @@ const guard = `until "$0" "$@"; do ${withSystemTools('sleep 0.2')} || ${withSyst
 export function startSupervisor(folder: string): void {
   const log = openSync(layout(folder).supervisorLog, 'a', 0o600);
   try {
-    const command = [process.execPath, '--disable-warning=ExperimentalWarning', program, folder];
+    const command = [process.execPath, program, folder];
     startMarked(layout(folder), 'guard', folder, (input) =>
       spawn('/bin/sh', ['-c', guard, ...command], {
         cwd: folder,

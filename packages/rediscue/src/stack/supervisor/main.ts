@@ -1,6 +1,5 @@
 // The supervisor's program: `main.ts FOLDER`. It exits with 0 when there is nothing to supervise. After any other exit
 // it is started again.
-import '../../common/older-node.ts';
 import { existsSync } from 'node:fs';
 import { secretsOf } from '../files/index.ts';
 import { layout } from '../layout.ts';

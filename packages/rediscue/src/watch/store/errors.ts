@@ -12,10 +12,9 @@ export const storeErrors = defineErrors({
   olderNode: {
     code: 'watch/older-node',
     exit: 3,
-    when: '`rediscue watch` runs on Node.js 22.13 or later, and this command on an older one.',
-    say: ({ version }: { version: string }) =>
-      `\`rediscue watch\` runs on a newer Node.js, and Node.js ${version} can't read its data meanwhile`,
-    hint: 'Run this command with Node.js 22.13 or later.',
+    when: 'An earlier `rediscue watch` still runs on a Node.js before 22.13, and locks its data in another way.',
+    say: () => "`rediscue watch` runs on an older Node.js, and its data can't be read meanwhile",
+    hint: 'Restart `rediscue watch` with this version.',
   },
   notWritable: {
     code: 'watch/folder-not-writable',

@@ -7,7 +7,6 @@ import type { Subject } from '../subject.ts';
 import { replaceFile } from './file.ts';
 import { openStore, readStore, type Store } from './index.ts';
 import { readSeries } from './series/read.ts';
-import { loadSqlite } from './sqlite/index.ts';
 import { Store as LocalStore } from './store.ts';
 import { entries, saveEntry } from './tables/entries.ts';
 import { addEvent, events } from './tables/events.ts';
@@ -28,17 +27,14 @@ const counted = (charts: readonly { count: readonly number[] }[]) =>
   charts.flatMap(({ count }) => count).reduce((sum, count) => sum + count, 0);
 const countIn = async (store: Store) => counted(await store.series(everything));
 
-test.for([
-  ['built-in', 6],
-  ['webassembly', 3],
-] as const)('what was written survives kill -9 at any moment: %s, %i times', async ([engine, times]) => {
+test('what was written survives kill -9 at any moment', async () => {
   await using world = new World();
   const folder = join(world.folder, 'data');
   let next = 0;
-  for (let round = 0; round < times; round++) {
+  for (let round = 0; round < 6; round++) {
     let printed = '';
     const wanted = 1 + Math.floor(Math.random() * 80);
-    const child = world.spawn(process.execPath, [fixture, folder, engine, `${next}`], {
+    const child = world.spawn(process.execPath, [fixture, folder, `${next}`], {
       onOutput: (text) => {
         printed += text;
         if (printed.split('\n').length > wanted) child.kill('SIGKILL');
@@ -47,7 +43,7 @@ test.for([
     await new Promise((resolve) => child.once('close', resolve));
     const written = Number(printed.trimEnd().split('\n').at(-1));
 
-    const store = await LocalStore.in(folder, engine);
+    const store = await LocalStore.in(folder);
     const query = { ...everything, from: start, to: start + (written + 2) * 60_000, maxPoints: 5000 };
     const charts = store.read((database, { names }) => readSeries(database, names, query));
     const numbers = store.read((database) => entries(database))[0]?.entry as number[];
@@ -63,39 +59,36 @@ test.for([
   expect(readdirSync(folder).filter((name) => name.includes('damaged'))).toEqual([]);
 });
 
-test.skipIf(!can('mounts')).for(['built-in', 'webassembly'] as const)(
-  'a full disk: it says so, keeps the newest, and goes on when there is room: %s',
-  async (engine) => {
-    await using world = new World();
-    const disk = join(world.folder, 'disk');
-    smallDisk(world, disk, 1024 * 1024);
-    const store = await LocalStore.in(disk, engine);
-    const kinds = () => store.read((database) => events(database)).map(({ kind }) => kind);
-    const count = () => counted(store.read((database, { names }) => readSeries(database, names, everything)));
-    store.change(addEvent({ at: start, kind: 'agent-started' }));
-    expect(store.state.problem).toBeNull();
+test.skipIf(!can('mounts'))('a full disk: it says so, keeps the newest, and goes on when there is room', async () => {
+  await using world = new World();
+  const disk = join(world.folder, 'disk');
+  smallDisk(world, disk, 1024 * 1024);
+  const store = await LocalStore.in(disk);
+  const kinds = () => store.read((database) => events(database)).map(({ kind }) => kind);
+  const count = () => counted(store.read((database, { names }) => readSeries(database, names, everything)));
+  store.change(addEvent({ at: start, kind: 'agent-started' }));
+  expect(store.state.problem).toBeNull();
 
-    fill(disk);
-    for (let second = 0; second < 3000; second++)
-      store.record([{ at: start + second * 1000, subject, samples: samples(1) }]);
-    store.change(addEvent({ at: start + 1, kind: 'failover', group: 'cache' }));
-    store.change(addEvent({ at: null as never, kind: 'restart' }));
-    expect(store.state).toEqual({ problem: 'full', dropped: 0 });
-    // What waits can be read.
-    expect(count()).toBe(3000);
-    expect(kinds()).toEqual(['failover', 'agent-started']);
+  fill(disk);
+  for (let second = 0; second < 3000; second++)
+    store.record([{ at: start + second * 1000, subject, samples: samples(1) }]);
+  store.change(addEvent({ at: start + 1, kind: 'failover', group: 'cache' }));
+  store.change(addEvent({ at: null as never, kind: 'restart' }));
+  expect(store.state).toEqual({ problem: 'full', dropped: 0 });
+  // What waits can be read.
+  expect(count()).toBe(3000);
+  expect(kinds()).toEqual(['failover', 'agent-started']);
 
-    writeFileSync(join(disk, 'filler'), '');
-    store.flush();
-    expect(store.state).toEqual({ problem: null, dropped: 0 });
-    expect(count()).toBe(3000);
-    store.close();
-    const reader = await readStore(disk);
-    expect(reader.events()).toHaveLength(2);
-    expect(counted(reader.series(everything))).toBe(3000);
-    reader.close();
-  },
-);
+  writeFileSync(join(disk, 'filler'), '');
+  store.flush();
+  expect(store.state).toEqual({ problem: null, dropped: 0 });
+  expect(count()).toBe(3000);
+  store.close();
+  const reader = await readStore(disk);
+  expect(reader.events()).toHaveLength(2);
+  expect(counted(reader.series(everything))).toBe(3000);
+  reader.close();
+});
 
 test.skipIf(!can('mounts'))('a disk that stays full: the newest samples stay in memory, within a bound', async () => {
   await using world = new World();
@@ -187,20 +180,17 @@ test('a file that is damaged while it is used: incidents are rescued, and the ag
   store.close();
 });
 
-test.for(['built-in', 'webassembly'] as const)(
-  'a damaged file of an earlier release is rescued: %s',
-  async (engine) => {
-    await using world = new World();
-    const store = await LocalStore.in(world.folder, engine);
-    store.change(addEvent({ at: start, kind: 'failover', group: 'cache' }));
-    // A column that this release added.
-    store.change([{ sql: 'ALTER TABLE events DROP COLUMN instance', values: [] }]);
-    store.close();
-    const { database } = replaceFile(await loadSqlite(engine), join(world.folder, 'watch.db'));
-    expect(events(database)).toEqual([{ at: start, kind: 'failover', group: 'cache', details: null }]);
-    database.close();
-  },
-);
+test('a damaged file of an earlier release is rescued', async () => {
+  await using world = new World();
+  const store = await LocalStore.in(world.folder);
+  store.change(addEvent({ at: start, kind: 'failover', group: 'cache' }));
+  // A column that this release added.
+  store.change([{ sql: 'ALTER TABLE events DROP COLUMN instance', values: [] }]);
+  store.close();
+  const { database } = replaceFile(join(world.folder, 'watch.db'));
+  expect(events(database)).toEqual([{ at: start, kind: 'failover', group: 'cache', details: null }]);
+  database.close();
+});
 
 test('a thread that crashes is reported, and another one goes on', async () => {
   await using world = new World();
@@ -230,7 +220,7 @@ test('a thread that is still starting after a crash is closed too', async () => 
 test('a second agent in the same folder is refused', async () => {
   await using world = new World();
   let printed = '';
-  const child = world.spawn(process.execPath, [fixture, world.folder, 'built-in', '0', '0'], {
+  const child = world.spawn(process.execPath, [fixture, world.folder, '0', '0'], {
     onOutput: (text) => {
       printed += text;
     },

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, openSync, renameSync, statSync } from 'node:fs';
 import { storeErrors } from './errors.ts';
 import { migrate, migrations, versionOf } from './schema.ts';
-import { type Database, failureOf, type OpenSqlite } from './sqlite/index.ts';
+import { Database, failureOf } from './sqlite/index.ts';
 
 export const fileName = 'watch.db';
 
@@ -13,29 +13,28 @@ const checkedBytes = 256 * 1024 * 1024;
  * its place.
  *
  * The rollback journal is truncated after each transaction, and not a write-ahead log: the data is one file then,
- * both engines read it, and it never grows while someone reads. What that costs in time is spent in a thread of its
- * own.
+ * and it never grows while someone reads. What that costs in time is spent in a thread of its own.
  */
-export function openFile(open: OpenSqlite, file: string): { database: Database; damaged: string | null } {
+export function openFile(file: string): { database: Database; damaged: string | null } {
   try {
-    return { database: openIntact(open, file), damaged: null };
+    return { database: openIntact(file), damaged: null };
   } catch (error) {
     if (failureOf(error) !== 'damaged') throw error;
-    return replaceFile(open, file);
+    return replaceFile(file);
   }
 }
 
-export function replaceFile(open: OpenSqlite, file: string): { database: Database; damaged: string } {
+export function replaceFile(file: string): { database: Database; damaged: string } {
   const damaged = moveAside(file);
-  const database = openIntact(open, file);
+  const database = openIntact(file);
   rescue(database, damaged);
   return { database, damaged };
 }
 
-function openIntact(open: OpenSqlite, file: string): Database {
+function openIntact(file: string): Database {
   // SQLite gives its journal the same permissions.
   closeSync(openSync(file, 'a', 0o600));
-  const database = open(file, () => true);
+  const database = new Database(file);
   try {
     database.exec(`PRAGMA page_size = 8192; PRAGMA journal_mode = TRUNCATE; PRAGMA synchronous = NORMAL;
       PRAGMA cache_spill = OFF; PRAGMA temp_store = MEMORY`);

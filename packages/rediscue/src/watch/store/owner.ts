@@ -4,7 +4,7 @@ import { writeWhole } from '../../common/files/whole-file.ts';
 import { isRunning, ownIdentity, ticksOf } from '../../common/os/identity.ts';
 import { ticksPerSecond } from '../../common/os/proc.ts';
 import { storeErrors } from './errors.ts';
-import { type Engine, failureOf, loadSqlite, ownEngine } from './sqlite/index.ts';
+import { Database, failureOf } from './sqlite/index.ts';
 
 interface Owner {
   pid: number;
@@ -12,7 +12,8 @@ interface Owner {
   startedAt: number | null;
   /** Identifies it where there is no /proc. */
   mark?: string;
-  engine: Engine;
+  /** How it locks the file. Up to 0.6.0, an agent on an older Node.js used WebAssembly. */
+  engine: 'built-in' | 'webassembly';
 }
 
 const fileOf = (folder: string) => join(folder, 'agent.json');
@@ -36,13 +37,12 @@ function lastOwnerOf(folder: string): Owner | null {
  * Makes this process the only one that writes to the folder, until it calls what it gets. When it is killed, the kernel
  * removes the lock. That also keeps out an agent in another container, whose process cannot be seen from here.
  */
-export async function claim(folder: string, engine: Engine = ownEngine): Promise<() => void> {
+export async function claim(folder: string): Promise<() => void> {
   const running = ownerOf(folder);
   if (running !== null && running.pid !== process.pid) throw storeErrors.inUse({ folder, pid: running.pid });
-  const open = await loadSqlite(engine);
   const file = join(folder, 'agent.lock');
   closeSync(openSync(file, 'a', 0o600));
-  const lock = open(file, () => true);
+  const lock = new Database(file);
   try {
     lock.exec('PRAGMA busy_timeout = 0; PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
   } catch (error) {
@@ -52,7 +52,7 @@ export async function claim(folder: string, engine: Engine = ownEngine): Promise
   }
   const { started, ...identity } = ownIdentity(folder);
   const startedAt = started === '' ? null : (Number(started) / ticksPerSecond) * 1000;
-  const owner: Owner = { ...identity, startedAt, engine };
+  const owner: Owner = { ...identity, startedAt, engine: 'built-in' };
   // On a full disk the lock alone has to do.
   await writeWhole(fileOf(folder), `${JSON.stringify(owner)}\n`).catch(() => undefined);
   return () => {

@@ -9,36 +9,33 @@ import { saveEntry } from './tables/entries.ts';
 
 const fixture = fileURLToPath(import.meta.resolve('./writer.fixture.ts'));
 
-test.for(['built-in', 'webassembly'] as const)(
-  'whole data is read while the agent writes, and after kill -9: %s',
-  async (engine) => {
-    await using world = new World();
-    let printed = 0;
-    const child = world.spawn(process.execPath, [fixture, world.folder, engine, '0'], {
-      onOutput: (text) => {
-        printed += text.split('\n').length - 1;
-      },
-    });
-    await eventually('the agent writes', () => printed > 0);
-    const read = async () => {
-      const reader = await readStore(world.folder);
-      const entries = (reader.entries()[0]?.entry ?? []) as number[];
-      reader.close();
-      expect(entries).toEqual(entries.map((_, index) => index));
-      return { agent: reader.agent, count: entries.length };
-    };
-    for (let round = 0; round < 4; round++) {
-      const { agent, count } = await read();
-      expect(agent).toBe(child.pid);
-      expect(count).toBeGreaterThan(0);
-    }
-    child.kill('SIGKILL');
-    await new Promise((resolve) => child.once('close', resolve));
+test('whole data is read while the agent writes, and after kill -9', async () => {
+  await using world = new World();
+  let printed = 0;
+  const child = world.spawn(process.execPath, [fixture, world.folder, '0'], {
+    onOutput: (text) => {
+      printed += text.split('\n').length - 1;
+    },
+  });
+  await eventually('the agent writes', () => printed > 0);
+  const read = async () => {
+    const reader = await readStore(world.folder);
+    const entries = (reader.entries()[0]?.entry ?? []) as number[];
+    reader.close();
+    expect(entries).toEqual(entries.map((_, index) => index));
+    return { agent: reader.agent, count: entries.length };
+  };
+  for (let round = 0; round < 4; round++) {
     const { agent, count } = await read();
-    expect(agent).toBeNull();
-    expect(count).toBeGreaterThanOrEqual(printed);
-  },
-);
+    expect(agent).toBe(child.pid);
+    expect(count).toBeGreaterThan(0);
+  }
+  child.kill('SIGKILL');
+  await new Promise((resolve) => child.once('close', resolve));
+  const { agent, count } = await read();
+  expect(agent).toBeNull();
+  expect(count).toBeGreaterThanOrEqual(printed);
+});
 
 test.skipIf(!can('mounts'))('a copy on a read-only disk can be read', async () => {
   await using world = new World();

@@ -8,7 +8,7 @@ import { claim, ownerOf } from './owner.ts';
 import { addEmptyTables, migrate, migrations, versionOf } from './schema.ts';
 import { Names } from './series/names.ts';
 import { readSeries, type SeriesPoints, type SeriesQuery } from './series/read.ts';
-import { type Database, failureOf, loadSqlite, ownEngine } from './sqlite/index.ts';
+import { Database, failureOf } from './sqlite/index.ts';
 
 export interface StoreReader extends Queries {
   /** The process that writes, if there is one now. */
@@ -28,10 +28,9 @@ export async function readStore(folder: string): Promise<StoreReader> {
     throw storeErrors.notReadable({ file, why: reason(error) }, { cause: error });
   }
   const owner = ownerOf(folder);
-  if (owner?.engine === 'built-in' && ownEngine !== 'built-in')
-    throw storeErrors.olderNode({ version: process.versions.node });
-  const open = await loadSqlite(owner?.engine ?? ownEngine);
-  const database = readable(file, () => open(file, () => ownerOf(folder) === null));
+  // We wouldn't see its locks, and would roll back what it is writing.
+  if (owner?.engine === 'webassembly') throw storeErrors.olderNode({});
+  const database = readable(file, () => new Database(file));
   try {
     const version = readable(file, () => versionOf(database));
     if (version > migrations.length) throw storeErrors.newer({ file });

@@ -7,17 +7,7 @@ import { storeErrors } from './errors.ts';
 import { fileName, openFile, replaceFile } from './file.ts';
 import { claim } from './owner.ts';
 import { Recorder } from './series/recorder.ts';
-import {
-  type Database,
-  type Engine,
-  type Failure,
-  failureOf,
-  loadSqlite,
-  type OpenSqlite,
-  ownEngine,
-  transaction,
-  undo,
-} from './sqlite/index.ts';
+import { type Database, type Failure, failureOf, transaction, undo } from './sqlite/index.ts';
 import { apply, type Change, replaces } from './tables/change.ts';
 import { addEvent } from './tables/events.ts';
 
@@ -42,7 +32,6 @@ const flushedBytes = 1024 * 1024;
 
 /** The only writer of the agent's file. It waits for the disk, and therefore runs in a thread of its own. */
 export class Store {
-  readonly #open: OpenSqlite;
   readonly #file: string;
   readonly #release: () => void;
   readonly #recorder: Recorder;
@@ -51,9 +40,8 @@ export class Store {
   readonly #refused = new WeakMap<Change, unknown>();
   state: StoreState = { problem: null, dropped: 0 };
 
-  private constructor(open: OpenSqlite, file: string, release: () => void) {
-    const { database, damaged } = openFile(open, file);
-    this.#open = open;
+  private constructor(file: string, release: () => void) {
+    const { database, damaged } = openFile(file);
     this.#file = file;
     this.#release = release;
     this.#database = database;
@@ -61,12 +49,12 @@ export class Store {
     if (damaged !== null) this.#sayDamaged(damaged);
   }
 
-  static async in(folder: string, engine: Engine = ownEngine): Promise<Store> {
+  static async in(folder: string): Promise<Store> {
     let release = () => {};
     try {
       mkdirSync(folder, { recursive: true, mode: 0o700 });
-      release = await claim(folder, engine);
-      return new Store(await loadSqlite(engine), join(folder, fileName), release);
+      release = await claim(folder);
+      return new Store(join(folder, fileName), release);
     } catch (error) {
       release();
       if (isSystemError(error)) throw storeErrors.notWritable({ folder, why: reason(error) }, { cause: error });
@@ -175,7 +163,7 @@ export class Store {
 
   #replace(): void {
     this.#database.close();
-    const { database, damaged } = replaceFile(this.#open, this.#file);
+    const { database, damaged } = replaceFile(this.#file);
     this.#database = database;
     this.#recorder.startAgain();
     this.#sayDamaged(damaged);

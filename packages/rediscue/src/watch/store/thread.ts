@@ -1,4 +1,3 @@
-import '../../common/older-node.ts';
 import { parentPort, workerData } from 'node:worker_threads';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { changeOf, queryOf } from './operations.ts';

@@ -1,7 +1,6 @@
 import { writeSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
 import type { Subject } from '../subject.ts';
-import type { Engine } from './sqlite/index.ts';
 import { Store } from './store.ts';
 import { saveEntry } from './tables/entries.ts';
 
@@ -9,8 +8,8 @@ import { saveEntry } from './tables/entries.ts';
  * An agent that writes as fast as it can, from the given number on, and prints what is on the disk, until it is
  * killed. After the last number, it only keeps the folder.
  */
-const [folder = '', engine, first, last = 'Infinity'] = process.argv.slice(2);
-const store = await Store.in(folder, engine as Engine);
+const [folder = '', first, last = 'Infinity'] = process.argv.slice(2);
+const store = await Store.in(folder);
 // Node.js does it on exit. Without it, each start would compile all sources again.
 flushCompileCache();
 const subjects = Array.from(

@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Command, Connection, Reply } from '../../../redis/index.ts';
 import { bytesOf } from './batches.ts';
@@ -52,10 +51,7 @@ export class Pacer {
   }
 
   static on(connection: Connection, options: { timeoutMs: number; signal: AbortSignal }): Pacer {
-    // Each slice on its way listens, and Node.js 20 warns above ten listeners.
-    const signal = AbortSignal.any([options.signal]);
-    setMaxListeners(0, signal);
-    const ask: Ask = (commands) => connection.pipeline(commands, { ...options, signal });
+    const ask: Ask = (commands) => connection.pipeline(commands, options);
     return new Pacer({ ask, sent: () => connection.commands }, options.signal);
   }
 

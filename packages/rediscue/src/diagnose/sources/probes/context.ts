@@ -1,4 +1,3 @@
-import { setMaxListeners } from 'node:events';
 import { availableParallelism, loadavg } from 'node:os';
 import { isRoot, needsSudo } from '../../../common/os/root.ts';
 import { signalWithin } from '../../../common/time/deadline.ts';
@@ -84,8 +83,6 @@ export class ProbeContext {
   constructor(options: ProbeOptions, signal: AbortSignal, clock: Clock = systemClock) {
     this.options = options;
     this.signal = signal;
-    // All probes share this signal. Node.js 20 and 22 would warn about a leak.
-    setMaxListeners(0, signal);
     this.clock = clock;
     this.#startedTick = clock.tick();
     this.#startedAt = clock.now();

@@ -285,6 +285,7 @@ describe('connections', () => {
 
 describe.each([
   ['this Node.js', () => process.execPath],
+  ['Node.js 20', () => nodeOf('20.20.2')],
   ['Node.js 18', () => nodeOf('18.20.8')],
 ])('on %s', (_, node) => {
   test('ES modules: a variable is read before it is set, in a thread of a child process', async () => {

@@ -1,6 +1,5 @@
 // `guard.ts ID`, in a project's folder: undoes that run unless somebody confirms it, whatever becomes of the terminal.
 // The name of its Redis comes by standard input, as it may hold a password.
-import '../../../common/older-node.ts';
 import { text } from 'node:stream/consumers';
 import type { GuardRequest } from './start-guard.ts';
 

@@ -22,7 +22,7 @@ const startingMs = 20_000;
  * nor the end of this process stops it. Throws `run/no-guard`.
  */
 export async function startGuard(id: string, target: string | undefined, context: RunContext): Promise<void> {
-  const child = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program, id], {
+  const child = spawn(process.execPath, [program, id], {
     cwd: context.folder,
     env: { ...context.environment },
     detached: true,

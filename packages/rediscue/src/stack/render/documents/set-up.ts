@@ -23,7 +23,7 @@ export function setUpPage(deployment: Deployment): string {
   ];
   return renderedPage(
     'Set up Redis on your machine',
-    `You need Node.js 20.16 or later${postgres === null ? '' : ', Docker'} and redis-server. This starts ` +
+    `You need Node.js 26${postgres === null ? '' : ', Docker'} and redis-server. This starts ` +
       `${kindOf(deployment)}, as in production:`,
     commands('rediscue up'),
     'Start your application in another terminal:',

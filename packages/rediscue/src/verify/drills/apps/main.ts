@@ -1,6 +1,5 @@
 // The program of an app that writes all the time, one write after the other. It gets a `Setup`, and answers when it
 // writes, or exits if it can't. After the next message it answers when it writes again: with what it waited meanwhile.
-import '../../../common/older-node.ts';
 import { once } from 'node:events';
 import { testKey } from '../../../redis/checks/writer.ts';
 import type { ClientWait } from '../../../stack/contract.ts';

@@ -21,7 +21,7 @@ export class CutNetwork {
 
   private constructor(plan: CutPlan, environment: NodeJS.ProcessEnv) {
     this.#plan = plan;
-    this.#guard = spawn(process.execPath, ['--disable-warning=ExperimentalWarning', program], {
+    this.#guard = spawn(process.execPath, [program], {
       cwd: plan.folder,
       env: environment,
       detached: true,

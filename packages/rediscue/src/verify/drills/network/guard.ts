@@ -1,6 +1,5 @@
 // Cuts a network, and restores it when its parent asks for that, exits, is killed or hangs. It runs in a session of its
 // own: a closed terminal doesn't stop it. The first line of standard input is a `CutPlan`.
-import '../../../common/older-node.ts';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';

@@ -28,9 +28,9 @@ function record(store: Store, from: number, to: number, everyMs: number, valueAt
   store.flush();
 }
 
-test.for(['built-in', 'webassembly'] as const)('one sample in 90 days is still seen as a peak: %s', async (engine) => {
+test('one sample in 90 days is still seen as a peak', async () => {
   await using world = new World();
-  const store = await Store.in(world.folder, engine);
+  const store = await Store.in(world.folder);
   const peak = start + 3 * dayMs + 7 * hourMs + 1000;
   record(store, start, start + 89 * dayMs, hourMs, () => 100);
   store.record([{ at: peak, subject, samples: sample(9000) }]);

@@ -1,14 +1,11 @@
 export type Failure = 'locked' | 'full' | 'damaged' | 'not-writable' | 'input-output';
 
-/**
- * SQLite's own texts, which never change: both engines have them, and only one has the numbers. Source: sqlite3ErrStr
- * in main.c.
- */
+/** SQLite's own texts, which never change. Source: sqlite3ErrStr in main.c. */
 const texts: readonly (readonly [RegExp, Failure])[] = [
   [/database( table)? is locked/, 'locked'],
   [/database or disk is full/, 'full'],
   [/database disk image is malformed|file is not a database/, 'damaged'],
-  [/attempt to write a readonly database|unable to open database file|Could not open the database/, 'not-writable'],
+  [/attempt to write a readonly database|unable to open database file/, 'not-writable'],
   [/disk I\/O error/, 'input-output'],
 ];
 

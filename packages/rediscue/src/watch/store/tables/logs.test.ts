@@ -4,7 +4,7 @@ import { World } from '../../../../../../testbed/index.ts';
 import { fileName } from '../file.ts';
 import { openStore, readStore } from '../index.ts';
 import { migrate, migrations, versionOf } from '../schema.ts';
-import { type Engine, loadSqlite, ownEngine } from '../sqlite/index.ts';
+import { Database } from '../sqlite/index.ts';
 import { Store } from '../store.ts';
 import { apply } from './change.ts';
 import { incidents } from './incidents.ts';
@@ -27,37 +27,34 @@ const line = (about: Partial<LogLine> = {}): LogLine => {
   };
 };
 
-test.each<Engine>(['built-in', 'webassembly'])(
-  'lines are found by words, cause, group and time (%s)',
-  async (engine) => {
-    await using world = new World();
-    const store = await Store.in(world.folder, engine);
-    const refused = line({
-      text: 'Redis: ECONNREFUSED 10.0.0.1',
-      source: 'web',
-      group: null,
-      cause: 'network/nothing-listening',
-    });
-    store.change(
-      addLogLines(
-        [line({ at: now - day, text: 'Saved “50%” to disk' }), line({ text: "It's <b>'; DROP" }), refused],
-        now,
-      ),
-    );
-    const found = (query: object) => store.read((database) => logLines(database, query)).map(({ text }) => text);
-    expect(found({})).toEqual([refused.text, "It's <b>'; DROP", 'Saved “50%” to disk']);
-    expect(found({ text: 'WEB  econn' })).toEqual([refused.text]);
-    expect(found({ text: '*' })).toEqual([]);
-    expect(found({ text: '%' })).toEqual(['Saved “50%” to disk']);
-    expect(found({ text: "'; drop" })).toEqual(["It's <b>'; DROP"]);
-    expect(found({ cause: 'network/nothing-listening' })).toEqual([refused.text]);
-    expect(found({ group: 'cache', from: now - minute })).toEqual(["It's <b>'; DROP"]);
-    expect(found({ to: now - minute })).toEqual(['Saved “50%” to disk']);
-    expect(found({ limit: 1 })).toHaveLength(1);
-    expect(store.read((database) => logCauses(database))).toEqual([{ cause: 'network/nothing-listening', count: 1 }]);
-    store.close();
-  },
-);
+test('lines are found by words, cause, group and time', async () => {
+  await using world = new World();
+  const store = await Store.in(world.folder);
+  const refused = line({
+    text: 'Redis: ECONNREFUSED 10.0.0.1',
+    source: 'web',
+    group: null,
+    cause: 'network/nothing-listening',
+  });
+  store.change(
+    addLogLines(
+      [line({ at: now - day, text: 'Saved “50%” to disk' }), line({ text: "It's <b>'; DROP" }), refused],
+      now,
+    ),
+  );
+  const found = (query: object) => store.read((database) => logLines(database, query)).map(({ text }) => text);
+  expect(found({})).toEqual([refused.text, "It's <b>'; DROP", 'Saved “50%” to disk']);
+  expect(found({ text: 'WEB  econn' })).toEqual([refused.text]);
+  expect(found({ text: '*' })).toEqual([]);
+  expect(found({ text: '%' })).toEqual(['Saved “50%” to disk']);
+  expect(found({ text: "'; drop" })).toEqual(["It's <b>'; DROP"]);
+  expect(found({ cause: 'network/nothing-listening' })).toEqual([refused.text]);
+  expect(found({ group: 'cache', from: now - minute })).toEqual(["It's <b>'; DROP"]);
+  expect(found({ to: now - minute })).toEqual(['Saved “50%” to disk']);
+  expect(found({ limit: 1 })).toHaveLength(1);
+  expect(store.read((database) => logCauses(database))).toEqual([{ cause: 'network/nothing-listening', count: 1 }]);
+  store.close();
+});
 
 test('a repeated line counts up for a minute, and one of another log does not', async () => {
   await using world = new World();
@@ -76,8 +73,7 @@ test('a repeated line counts up for a minute, and one of another log does not', 
 
 test('lines are kept for 7 days, and those that name a cause longer than others when there are too many', async () => {
   await using world = new World();
-  const open = await loadSqlite(ownEngine);
-  const database = open(join(world.folder, fileName), () => true);
+  const database = new Database(join(world.folder, fileName));
   migrate(database);
   const add = (lines: readonly LogLine[], at = now) => {
     for (const each of addLogLines(lines, at, { plain: 1000, known: 20 })) apply(database, each);
@@ -102,8 +98,7 @@ test('lines are kept for 7 days, and those that name a cause longer than others 
 
 test('a file of the first release gets the table, and keeps what it has', async () => {
   await using world = new World();
-  const open = await loadSqlite(ownEngine);
-  const old = open(join(world.folder, fileName), () => true);
+  const old = new Database(join(world.folder, fileName));
   migrate(old, migrations.slice(0, 1));
   old.exec(`INSERT INTO incidents VALUES ('a', 'k', NULL, NULL, 'critical', 'page', 's', NULL, NULL, 'h', 1, NULL, NULL,
     NULL, '{}')`);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { TrafficWindow } from '../../traffic/window.ts';
 import { migrate, migrations } from '../schema.ts';
-import { loadSqlite, ownEngine } from '../sqlite/index.ts';
+import { Database } from '../sqlite/index.ts';
 import { apply } from './change.ts';
 import { entries, saveEntry } from './entries.ts';
 import { addTraffic, traffic } from './traffic.ts';
@@ -23,7 +23,7 @@ test('the history of an earlier release gets the table, which stays within its r
   onTestFinished,
 }) => {
   const folder = mkdtempSync(join(tmpdir(), 'rediscue-traffic-'));
-  const database = (await loadSqlite(ownEngine))(join(folder, 'watch.db'), () => true);
+  const database = new Database(join(folder, 'watch.db'));
   onTestFinished(() => {
     database.close();
     rmSync(folder, { recursive: true });

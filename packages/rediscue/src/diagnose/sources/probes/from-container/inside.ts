@@ -1,6 +1,5 @@
 // A separate program. It runs in the network of a container, with this machine's files and without secrets. It answers
 // one question and exits.
-import '../../../../common/older-node.ts';
 import { isIP, type Socket } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
