@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { expect, test } from 'vitest';
-import { startServer, World } from '../../../../testbed/index.ts';
+import { startReplicated, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
 const Dockerfile = 'FROM node:26\nCOPY . .\nCMD ["node", "app.js"]\n';
@@ -59,4 +59,20 @@ test.each([
   expect([status, rules.includes('.env')]).toEqual([1, false]);
   expect(text).toContain('Dockerfile copies .env, which now has the password');
   expect(await run('audit')).toMatchObject({ status: 1, stdout: expect.stringContaining('copies .env') });
+});
+
+test('a password that a failover saves is kept out of builds and git', async () => {
+  await using world = new World();
+  const { primary, replicas } = await startReplicated(world);
+  for (const each of [...replicas, primary])
+    await each.call('CONFIG', 'SET', 'masterauth', 'in-memory', 'requirepass', 'in-memory');
+  const { folder } = world;
+  writeFileSync(join(folder, 'Dockerfile'), Dockerfile);
+  world.run('git', ['init', '-q']);
+  const environment = { DOCKER_HOST: 'unix:///nonexistent', REDIS_URL: `redis://:in-memory@127.0.0.1:${primary.port}` };
+  const { stdout, stderr } = await runCommand(world, ['run', 'promote-replica', '--yes'], { folder, environment });
+  expect(readFileSync(primary.configFile, 'utf8'), stdout + stderr).toContain('masterauth "in-memory"');
+  const file = relative(folder, primary.configFile);
+  expect(readFileSync(join(folder, '.dockerignore'), 'utf8').split('\n')).toContain(file);
+  expect(world.run('git', ['check-ignore', file])).toContain(file);
 });

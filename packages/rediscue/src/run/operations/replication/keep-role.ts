@@ -1,6 +1,8 @@
 import { resolve } from 'node:path';
 import { isExplained, linesFor } from '../../../diagnose/judge/causes/config/server-start.ts';
 import { fileText, storingServer } from '../../acl/storage.ts';
+import { hideSecrets } from '../../passwords/files/hide-secrets.ts';
+import { configInProject } from '../../passwords/files/in-git.ts';
 import { hasPublicFile } from '../../passwords/save.ts';
 import type { Result } from '../../plan/operation.ts';
 import { keptStarts, type NotedStart, noteStart } from '../../saving/arguments.ts';
@@ -18,6 +20,8 @@ export async function keepRole(server: RunServer, tools: Tools): Promise<SavingR
   const accepted = await unsavedLogins(server, noted);
   const needed = [...login.filter((name) => isOnlyInMemory(noted, name)), ...accepted];
   const isPublic = needed.length > 0 && (await hasPublicFile(server, tools));
+  const inImages =
+    needed.length === 0 || isPublic ? null : await hideSecrets(await configInProject(server, tools), tools);
   const inFiles = await save(server, ['replicaof', ...login, ...accepted], tools.folder, isPublic);
   const saving = await saveInCommand(server.name, noted, inFiles, tools);
   const unsaved = saving.unsaved.filter(
@@ -25,10 +29,11 @@ export async function keepRole(server: RunServer, tools: Tools): Promise<SavingR
   );
   const role = unsaved.find(({ name, isSure }) => name === 'replicaof' && isSure);
   const why = saving.hasFile ? role?.why : 'it has no configuration file';
+  const result = resultOf(server.name, { ...saving, unsaved });
   return {
-    ...resultOf(server.name, { ...saving, unsaved }),
+    ...result,
     // Sentinels give a server its role again.
-    ...(saving.isManaged && { unsaved: null }),
+    unsaved: (saving.isManaged ? null : result.unsaved) ?? inImages,
     text: why === undefined ? '' : `. After a restart, ${server.name} has its old role again: ${why}`,
   };
 }
