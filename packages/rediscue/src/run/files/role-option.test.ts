@@ -41,12 +41,19 @@ test('a role that a script computes is for a person to edit', () => {
   expect(withRole(compose(` sh -c 'redis-server --replicaof $$(cat primary) 6379'`), syntax, '')).toBeNull();
 });
 
+test.each([' /start.sh', ` sh -c 'if [ -e a ]; then redis-server --replicaof a 1; else redis-server; fi'`])(
+  'no role is added where it may not reach the server:%s',
+  (command) => expect(withRole(compose(command), syntax, 'z 1')).toBeNull(),
+);
+
 const unit = (command: string) => `[Service]\nExecStart=\nExecStart=${command}\nExecStop=/bin/true\n`;
 
 test.each([
   ['/bin/redis-server \\\n  --replicaof a 1 \\\n  --hz 5', '', unit('/bin/redis-server \\\n  --hz 5')],
   ['/bin/redis-server --slaveof a 1 --hz 5', 'b 2', unit('/bin/redis-server --hz 5 --replicaof b 2')],
   ['/opt/start.sh', 'b 2', null],
+  ['/bin/redis-server \\\n# why\n  --hz 5', 'b 2', null],
+  ['/bin/redis-server \\\n# why\n  --replicaof a 1', '', null],
 ])('a unit with %j gets the role %j', (command, role, expected) => {
   expect(withRole(unit(command), unitSyntax, role)).toBe(expected);
 });

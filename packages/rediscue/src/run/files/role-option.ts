@@ -27,20 +27,31 @@ const splice = (text: string, [from, to]: Range, part: string): string => text.s
 const removeIn = (text: string, range: Range): string =>
   splice(text, range, text.slice(...range).replace(roleOption, ''));
 
+/** Systemd skips the comments between the lines of one command. */
+const continuation = /\\\r?\n(?:[ \t]*[#;].*\r?\n)*/g;
+
+/** Null if it has such a comment, which an edit could join to the next line. */
+function findEditableStart(text: string): Range | null {
+  const range = findExecStart(text);
+  return range && /\n[ \t]*[#;]/.test(text.slice(...range)) ? null : range;
+}
+
 function findExecStart(text: string): Range | null {
-  const line = [...text.matchAll(/^[ \t]*ExecStart[ \t]*=(?:\\\r?\n|.)*/gm)].at(-1);
+  const line = [
+    ...text.matchAll(new RegExp(String.raw`^[ \t]*ExecStart[ \t]*=(?:${continuation.source}|.)*`, 'gm')),
+  ].at(-1);
   return line ? [line.index, line.index + line[0].length] : null;
 }
 
 export const unitSyntax: CommandSyntax = {
   findPart: findExecStart,
-  readCommand: (text) => [text.slice(...(findExecStart(text) ?? [0, 0])).replaceAll(/\\\r?\n/g, ' ')],
+  readCommand: (text) => [text.slice(...(findExecStart(text) ?? [0, 0])).replaceAll(continuation, ' ')],
   removeRole: (text) => {
-    const range = findExecStart(text);
+    const range = findEditableStart(text);
     return range && removeIn(text, range);
   },
   addRole: (text, role) => {
-    const range = findExecStart(text);
+    const range = findEditableStart(text);
     // A shell or a script may not pass it on.
     if (range === null || !/^[^=]*=\s*\S*-server(\s|$)/.test(text.slice(...range))) return null;
     return splice(text, [range[1], range[1]], ` --replicaof ${role}`);
@@ -53,17 +64,28 @@ export const serviceSyntax = (options: ServiceOptions, program: string): Command
     const node = serviceIn(parseYaml(text), options.service);
     return isMap(node) ? [node.range[0], node.range[1]] : null;
   },
-  readCommand: (text) => {
-    const node = optionsNode(parseYaml(text), options);
-    const words = (isSeq(node) ? node.items : [node]).flatMap((item) => (isScalar(item) ? `${item.value ?? ''}` : []));
-    return words.map((each) => each.replace(/^\w+=/, '').replaceAll(/\\\n/g, ' '));
-  },
+  readCommand: (text) => readService(text, options),
   removeRole: (text) => removeFromService(text, options, program),
   addRole: (text, value) => {
+    if (!endsInServer(readService(text, options).join(' ').trim())) return null;
     const edits = commandOption(text, { ...options, name: 'replicaof', value });
     return edits && withEdits(text, edits);
   },
 });
+
+function readService(text: string, options: ServiceOptions): string[] {
+  const node = optionsNode(parseYaml(text), options);
+  const words = (isSeq(node) ? node.items : [node]).flatMap((item) => (isScalar(item) ? `${item.value ?? ''}` : []));
+  return words.map((each) => each.replace(/^\w+=/, '').replaceAll(/\\\n/g, ' '));
+}
+
+/** Only then does an added option reach the server. Its image takes options or a redis.conf for the server's. */
+function endsInServer(command: string): boolean {
+  const [, ...after] = command.split(/(?:redis|valkey)-server\b/);
+  return after.length === 0
+    ? /^(?:$|-|\S+\.conf(?:\s|$))/.test(command)
+    : after.length === 1 && !/[;&|]/.test(String(after));
+}
 
 function removeFromService(text: string, options: ServiceOptions, program: string): string | null {
   const node = optionsNode(parseYaml(text), options);
@@ -83,6 +105,13 @@ function removeFromService(text: string, options: ServiceOptions, program: strin
       : [items[first]?.range[0], items[next]?.range[0]];
   return from === undefined || to === undefined ? null : splice(text, [from, to], '');
 }
+
+/** A variable that is no option's value may stand for whole options. */
+export const mayHideOptions = (command: readonly string[]): boolean =>
+  command
+    .join(' ')
+    .replaceAll(/--[\w-]+\s+(?!--)\S+/g, '')
+    .includes('$');
 
 export const readRole = (text: string, syntax: CommandSyntax): string =>
   optionsIn(syntax.readCommand(text)).get('replicaof') ?? '';

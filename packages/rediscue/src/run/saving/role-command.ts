@@ -15,7 +15,14 @@ import type { Container } from '../../diagnose/judge/causes/live/containers.ts';
 import { isWatched, runningContainer } from '../../diagnose/judge/causes/live/index.ts';
 import { placeIn } from '../../diagnose/judge/causes/live/unit.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
-import { type CommandSyntax, readRole, serviceSyntax, unitSyntax, withRole } from '../files/role-option.ts';
+import {
+  type CommandSyntax,
+  mayHideOptions,
+  readRole,
+  serviceSyntax,
+  unitSyntax,
+  withRole,
+} from '../files/role-option.ts';
 import type { ServiceOptions } from '../files/yaml-directives.ts';
 import { isWritable } from './edit-lines.ts';
 import { inOptions, isEditedByLine } from './lasting.ts';
@@ -53,7 +60,8 @@ export function findRoleCommand(at: EndpointView, project: string): RoleCommand 
   const mayBeInConf =
     at.info('config_file') !== '' && (lines?.some(({ name }) => mainName(name) === 'replicaof') ?? true);
   const canSave = canSaveRole(at, project);
-  const isInContainer = declared.by === 'service' && declared.containerRole !== '' && !mayHideRole(text, syntax);
+  const isInContainer =
+    declared.by === 'service' && declared.containerRole !== '' && !mayHideOptions(syntax.readCommand(text));
   const hasOption = readRole(text, syntax) !== '' || isInContainer;
   // A replica without the option may get its role from a place that we don't see.
   const isNeeded = hasOption ? canSave || !mayBeInConf : !canSave && at.info('role') === 'master';
@@ -122,16 +130,8 @@ export function isDeclaredAsPrimary(at: EndpointView, container: Container): boo
   const place = findByLabels(at, container);
   if (place === undefined || !optionsIn(container.command).has('replicaof')) return false;
   const [text, syntax] = [readText(place.file), serviceSyntax(place.options, '')];
-  return readRole(text, syntax) === '' && !mayHideRole(text, syntax);
+  return readRole(text, syntax) === '' && !mayHideOptions(syntax.readCommand(text));
 }
-
-/** A variable that is no option's value may stand for whole options. */
-const mayHideRole = (text: string, syntax: CommandSyntax): boolean =>
-  syntax
-    .readCommand(text)
-    .join(' ')
-    .replaceAll(/--[\w-]+\s+(?!--)\S+/g, '')
-    .includes('$');
 
 const readText = (file: string): string => bytesOf(file)?.toString('latin1') ?? '';
 

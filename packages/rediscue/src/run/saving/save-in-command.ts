@@ -1,7 +1,7 @@
 import { bytesOf } from '../../common/files/bytes-of.ts';
 import { changeFile } from '../../common/files/change-file.ts';
 import { optionsIn } from '../../diagnose/judge/causes/config/server-start.ts';
-import { withRole } from '../files/role-option.ts';
+import { mayHideOptions, withRole } from '../files/role-option.ts';
 import type { Tools } from '../servers/tools.ts';
 import type { NotedStart } from './arguments.ts';
 import { inProject } from './lasting.ts';
@@ -43,10 +43,9 @@ export async function saveInCommand(server: string, noted: NotedStart, inFiles: 
   };
 }
 
-/** A password may come from a variable or a script, but then the command names its option or has a `$`. */
 const findLostLogin = ({ start: { values, command } }: NotedStart): string[] =>
   ['masteruser', 'masterauth'].filter(
-    (name) => values.get(name) && !optionsIn(command).has(name) && !command.join().includes('$'),
+    (name) => values.get(name) && !optionsIn(command).has(name) && !mayHideOptions(command),
   );
 
 /** Bytes stay as they are, whatever the encoding. */
