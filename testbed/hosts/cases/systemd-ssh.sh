@@ -121,6 +121,17 @@ row_ctrl_c_in_restore() {
   near -- undo --yes </dev/null && replies 1000 dbsize && replies 7 get old:7 || wrong "the former keys aren't back"
 }
 
+# The two machines share their files, so only sshd and its sessions lose the library.
+row_without_libatomic() {
+  mkdir -p /etc/systemd/system/ssh.service.d &&
+    printf '%s\n' '[Service]' "BindReadOnlyPaths=/dev/null:$(realpath /usr/lib/*/libatomic.so.1)" \
+      >/etc/systemd/system/ssh.service.d/no-libatomic.conf &&
+    systemctl daemon-reload && systemctl restart ssh &&
+    within 10 "${laptop[@]}" ssh db1 '[ ! -s /usr/lib/*/libatomic.so.1 ]' || broken "the server has libatomic"
+  typed 'sudo rediscue diagnose redis://localhost:6379' && says ✔ || wrong "it doesn't run with sudo"
+  near -- keys redis://localhost:6379 </dev/null && says 1,000 || wrong "it doesn't count the keys"
+}
+
 row_second_call() {
   near -- --version </dev/null || wrong "it doesn't start"
   local TIMEFORMAT=%R
