@@ -154,6 +154,35 @@ test.each([
   expect(call(primary, 'DBSIZE')).toBe('500');
 });
 
+test("a typed address gets the project's password, and doesn't show that there was none", async () => {
+  passwords[primary] = 'of-the-shop';
+  await start(primary, ['appendonly yes', 'protected-mode no'], '--requirepass', 'of-the-shop');
+  fill();
+  await kill();
+  const words = ['run', 'restart-redis', '--target', `127.0.0.1:${primary}`, '--yes'];
+  expect(await runWith([], ...words)).toMatchObject({ status: 3, stderr: expect.stringContaining('REDIS_PASSWORD') });
+  const urls = [`REDIS_URL=redis://:of-the-shop@localhost:${primary}`];
+  expect(await runWith(urls, ...words)).toMatchObject({ status: 0 });
+  expect([stranger('DBSIZE'), call(primary, 'DBSIZE')]).toEqual([expect.stringContaining('NOAUTH'), '500']);
+  expect(await runWith(urls, 'undo', '--yes')).toMatchObject({ status: 0, stdout: expect.stringContaining('Undone') });
+  expect(await runWith([`REDIS_URL=redis://localhost:${primary}`], ...words)).toMatchObject({ status: 0 });
+});
+
+test.each([
+  [[], 0, 'OK'],
+  [['user reports on nopass ~* +get'], 1, 'WRONGPASS'],
+])(
+  'beside the lines %j, the user of a second app of an open server gives exit code %i',
+  async (lines, status, reply) => {
+    await start(primary, lines, '--user', 'jobs', 'on', '>of-jobs', '~*', '+@all');
+    await kill();
+    const urls = [`REDIS_URL=redis://127.0.0.1:${primary}`, `JOBS_REDIS_URL=redis://jobs:of-jobs@127.0.0.1:${primary}`];
+    const done = await runWith(urls, 'run', 'restart-redis', ...byFile(), '--yes');
+    expect(done).toMatchObject({ status, stdout: expect.stringMatching(/jobs/i) });
+    expect(stranger('AUTH', 'jobs', 'of-jobs')).toContain(reply);
+  },
+);
+
 test("an app's user is created although the run may not list users", async () => {
   await start(primary, ['user default on nopass ~* +@all -acl']);
   await kill();

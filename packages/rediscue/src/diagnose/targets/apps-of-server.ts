@@ -7,7 +7,7 @@ import {
   isOwnMachine,
   plainAddress,
 } from '../../common/network/own-machine.ts';
-import type { Credentials } from '../../redis/target/index.ts';
+import type { Credentials, Target } from '../../redis/target/index.ts';
 import type { DeclaredTarget, ProjectModel } from '../sources/files/project/declared-target.ts';
 import type { RedisConf } from '../sources/files/redis-conf/index.ts';
 import { lastLine } from '../sources/files/redis-conf/server-url.ts';
@@ -23,10 +23,34 @@ export const hasNoPassword = ({ target: { credentials, fact }, isLoginUnknown }:
   credentials.password === null &&
   !(isLoginUnknown || fact.passwordFrom || fact.withheldPassword || fact.credentialsProvider);
 
-/** The project's apps that connect to the process with this configuration, by any of its addresses. */
-export function appsOfServer({ targets }: Pick<ProjectModel, 'targets'>, conf: RedisConf): DeclaredTarget[] {
+/** Where a process of this machine listens. */
+export interface LocalServer {
+  ports: readonly number[];
+  bound: readonly string[];
+  socket: string | null;
+}
+
+export function serverOfConf(conf: RedisConf): LocalServer {
   const ports = [conf.setting('port') ?? '6379', conf.setting('tls-port')].map(Number);
-  const bound = boundAddresses(conf, ports);
+  return { ports, bound: boundAddresses(conf, ports), socket: conf.setting('unixsocket') ?? null };
+}
+
+/** Null unless the target is one server of this machine. */
+export function serverOfAddress({ kind, path, addresses: [at] }: Target['fact']): LocalServer | null {
+  if (path !== null) return { ports: [], bound: [], socket: path };
+  const host = plainAddress(at?.host ?? '');
+  const isHere = at !== undefined && kind === 'server' && (isOwnMachine(host) || ownAddresses().has(host));
+  return isHere ? { ports: [at.port], bound: resolveOwn(host), socket: null } : null;
+}
+
+const resolveOwn = (host: string): string[] =>
+  ({ localhost: loopbacks, '0.0.0.0': ['127.0.0.1'], '::': ['::1'] })[host] ?? [host];
+
+/** The project's apps that connect to this process, by any of its addresses. */
+export function appsOfServer(
+  { targets }: Pick<ProjectModel, 'targets'>,
+  { ports, bound, socket }: LocalServer,
+): DeclaredTarget[] {
   const own = ownAddresses();
   const isBound = (address: string) =>
     bound.some((each) =>
@@ -36,11 +60,10 @@ export function appsOfServer({ targets }: Pick<ProjectModel, 'targets'>, conf: R
     const addressesOf = (host: string): string[] => {
       if (isHostOfContainers(host)) return gatewayAddresses();
       const isHere = isOwnMachine(host) ? runs === 'host' || hostNetwork : own.has(host);
-      if (!isHere) return [];
-      return { localhost: loopbacks, '0.0.0.0': ['127.0.0.1'], '::': ['::1'] }[host] ?? [host];
+      return isHere ? resolveOwn(host) : [];
     };
     if (variant !== null || runs === 'pod' || isPipeline(format)) return false;
-    if (fact.path !== null) return fact.path === conf.setting('unixsocket');
+    if (fact.path !== null) return fact.path === socket;
     return (
       fact.kind === 'server' &&
       fact.addresses.some(({ host, port }) => ports.includes(port) && addressesOf(plainAddress(host)).some(isBound))

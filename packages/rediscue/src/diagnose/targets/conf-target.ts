@@ -5,21 +5,13 @@ import { errors } from '../../common/errors/errors.ts';
 import { isEveryAddress } from '../../common/network/own-machine.ts';
 import { linkOf, procPath } from '../../common/os/proc.ts';
 import { printable } from '../../common/text/printable.ts';
-import { signalWithin } from '../../common/time/deadline.ts';
-import { withAdminOf } from '../../redis/target/admin.ts';
 import { realFolder } from '../../redis/target/compose-origin.ts';
 import { buildTarget, parseTarget, partsOfTarget, type Target } from '../../redis/target/index.ts';
 import { type RedisConf, readRedisConf } from '../sources/files/redis-conf/index.ts';
 import { lastLine, urlBySettings } from '../sources/files/redis-conf/server-url.ts';
 import { readMachine } from '../sources/probes/host/processes.ts';
 import type { Listener } from '../sources/probes/host/sockets.ts';
-import { openAny } from '../sources/probes/open-server.ts';
 import { unitOfProcess } from '../sources/probes/systemd/units.ts';
-import { appsOfServer, hasNoPassword, isDefaultUser } from './apps-of-server.ts';
-import { readProjectFiles } from './project/files.ts';
-import type { TargetRequest } from './request.ts';
-
-const answerMs = 1000;
 
 /** The server that a redis.conf describes, with that file's password. Throws `cli/bad-value`. */
 export async function confTarget(typed: string, folder: string, signal: AbortSignal): Promise<Target> {
@@ -42,38 +34,6 @@ export async function confTarget(typed: string, folder: string, signal: AbortSig
   // Without `***` in the name, because the next command finds the password in the file, too.
   return { ...whole, fact: { ...whole.fact, name: target.fact.name } };
 }
-
-/**
- * A server may get its password as an argument. So if its file has none, it gets the credentials that the project has
- * for any of its addresses, unless it lets us in without them.
- */
-export async function withProjectsLogin(
-  target: Target,
-  typed: string,
-  request: TargetRequest,
-  signal: AbortSignal,
-): Promise<Target> {
-  if (target.credentials.password !== null || (await isOpen(target, signal))) return target;
-  const conf = await readRedisConf(resolve(request.project, typed));
-  const { model } = await readProjectFiles(request, null, signal);
-  const apps = appsOfServer(model, conf).filter((each) => each.target.credentials.password || hasNoPassword(each));
-  // The default user goes first, because the start adds the others. Its password outweighs an app that has none.
-  const ofDefault = apps.filter(({ target }) => isDefaultUser(target.credentials));
-  const app = (ofDefault.find((each) => !hasNoPassword(each)) ?? ofDefault[0] ?? apps[0])?.target;
-  if (app === undefined) return { ...target, fact: { ...target.fact, isLoginUnknown: true } };
-  const { username, password } = app.fact;
-  const own = { ...target, credentials: app.credentials, fact: { ...target.fact, username, password } };
-  return target.admin === null ? withAdminOf(app, own) : own;
-}
-
-const isOpen = (target: Target, signal: AbortSignal): Promise<boolean> =>
-  openAny(target, signalWithin(answerMs, signal)).then(
-    ({ connection }) => {
-      connection.close();
-      return true;
-    },
-    () => false,
-  );
 
 /** A self-signed certificate is its own authority. */
 async function ownAuthority(conf: RedisConf): Promise<string | null> {

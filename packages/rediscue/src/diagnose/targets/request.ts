@@ -22,6 +22,8 @@ export interface TargetRequest extends SourceRequest, Probing {
   needsAppsTarget?: boolean;
   /** What runs decides which of the project's set-ups counts. Not for changes: they must always mean one server. */
   followsSetUp?: boolean;
+  /** A run may start the server, so a typed address doesn't say that it had no password. */
+  isOfRun?: boolean;
   /** Replaces the database of each target. */
   database?: number;
   /** A target as a report has named it. It may be one that only the set-up in use has. */

@@ -99,7 +99,7 @@ export const TargetFact = z.object({
   withheldPassword: z.object({ name: z.string(), place: FilePlace, addressIn: z.string() }).exactOptional(),
   /** Only the survey has found it, and nothing shows that an app uses it. It gets no write. */
   isSurveyed: z.literal(true).exactOptional(),
-  /** Only a redis.conf without a password names it, so nothing says how apps log in. */
+  /** Only a redis.conf or a typed address without a password names it, so nothing says how apps log in. */
   isLoginUnknown: z.literal(true).exactOptional(),
   /** A second credential with more rights (`REDIS_ADMIN_URL`) was given for this target. */
   adminGiven: z.boolean().default(false),

@@ -41,7 +41,7 @@ export async function namedAgain(
  * about files. Throws `diagnose/no-target`, `run/no-password` and `run/other-target`.
  */
 export async function targetOf(
-  { id, runbook, named, target: name, operations, context: cluster }: RunRecord,
+  { id, named, target: name, operations, context: cluster }: RunRecord,
   again: string | undefined,
   context: Context,
 ): Promise<Target | null> {
@@ -67,8 +67,8 @@ export async function targetOf(
   const same =
     targets.find(({ fact }) => fact.name === name) ??
     targets.find(({ fact }) => withoutLogin(fact.name) === withoutLogin(name));
-  // The restore itself may have taken its password from the project.
-  const found = same && text !== null && runbook === 'restore-backup' ? await withProjectLogin(same, context) : same;
+  // The run itself may have taken its password from the project.
+  const found = same && text !== null ? await withProjectLogin(same, context) : same;
   if (found !== undefined && again === undefined && named !== null && name.includes('***') && !hasPassword(found))
     throw runErrors.noPassword({ id, target: name });
   if (found !== undefined) return found;

@@ -96,6 +96,7 @@ async function requestWith(options: DiagnoseOptions, context: Context): Promise<
     ...(config?.settings.backup && { backups: backupsOf(config, project, budgetMs * 0.8, context) }),
     ...(hasOtherStores(project) && { otherStores: otherStoresOf(config, project, budgetMs * 0.8, context) }),
     ...(await switchedOff(project)),
+    ...(options.isOfRun && { isOfRun: true }),
     unfinishedRuns: options.isOfRun ? undefined : await unfinishedRunsFor(project, context),
     history: await historyOf(project, options),
     lostReplicas: lostReplicas ?? (await lostReplicasIn(project)),

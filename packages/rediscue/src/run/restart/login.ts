@@ -26,17 +26,25 @@ export async function logIn(name: string, credentials: Target['credentials'], to
   }
 }
 
+export async function takesCredentials(
+  name: string,
+  credentials: Target['credentials'],
+  tools: Tools,
+): Promise<boolean> {
+  const at = await logIn(name, credentials, tools);
+  using _ = { [Symbol.dispose]: () => at?.connection.close() };
+  const { username, password } = credentials;
+  if (at === null || password === null || (username ?? 'default') === 'default') return at !== null;
+  // A server without any password lets us in after it has rejected the user. An app gives up there.
+  return String((await at.all([['ACL', 'WHOAMI']]))[0]) !== 'default';
+}
+
 /** Whether the server takes the app's own credentials. Null: that isn't known. */
 export async function takesApp(name: string, tools: Tools): Promise<boolean | null> {
   // This run has given the app other ones.
   if (newCredentials(tools.folder).length > 0) return null;
   try {
-    const at = await logIn(name, tools.target.credentials, tools);
-    using _ = { [Symbol.dispose]: () => at?.connection.close() };
-    const { username, password } = tools.target.credentials;
-    if (at === null || password === null || (username ?? 'default') === 'default') return at !== null;
-    // A server without any password lets us in after it has rejected the user. An app gives up there.
-    return String((await at.all([['ACL', 'WHOAMI']]))[0]) !== 'default';
+    return await takesCredentials(name, tools.target.credentials, tools);
   } catch (error) {
     if (tools.signal.aborted || !isOfServer(error)) throw error;
     return null;

@@ -2,7 +2,7 @@ import { listed } from '../../../diagnose/judge/causes/declared/server.ts';
 import { hasNoPassword } from '../../../diagnose/targets/apps-of-server.ts';
 import type { Verdict } from '../../harms/verdict.ts';
 import type { PlannedStart } from '../../plan/start.ts';
-import { logIn } from '../../restart/login.ts';
+import { takesCredentials } from '../../restart/login.ts';
 import { readLogins } from '../../runners/processes/project-logins.ts';
 import { startLogin } from '../../servers/credentials.ts';
 import type { Tools } from '../../servers/tools.ts';
@@ -17,9 +17,7 @@ export async function findRefusedApps({ server, loginFile }: PlannedStart, tools
     const { credentials, fact } = app.target;
     // A password that we can't read may be right, unless this start has made one up.
     if (credentials.password === null && !hasNoPassword(app) && !isMadeUp) continue;
-    const at = await logIn(server, credentials, tools);
-    at?.connection.close();
-    if (at === null) refused.push(fact.sources[0]?.name ?? fact.name);
+    if (!(await takesCredentials(server, credentials, tools))) refused.push(fact.sources[0]?.name ?? fact.name);
   }
   if (refused.length === 0) return [];
   const summary = `${server} refuses the credentials in ${listed(refused)}. Correct them, or add them to ${loginFile}.`;

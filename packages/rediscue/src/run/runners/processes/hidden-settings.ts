@@ -1,5 +1,6 @@
 import { relative } from 'node:path';
 import { z } from 'zod';
+import { listed } from '../../../diagnose/judge/causes/declared/server.ts';
 import type { DeclaredTarget } from '../../../diagnose/sources/files/project/index.ts';
 import { hasNoPassword, isDefaultUser } from '../../../diagnose/targets/apps-of-server.ts';
 import { RedisError } from '../../../redis/index.ts';
@@ -10,7 +11,7 @@ import { hashOf, keepStartPassword, makePassword, startLogin } from '../../serve
 import type { Tools } from '../../servers/tools.ts';
 import { untilLogged } from '../../servers/until-logged.ts';
 import { callManager } from './call-manager.ts';
-import { readLogins } from './project-logins.ts';
+import { type Logins, readLogins } from './project-logins.ts';
 
 const flag = z.literal(true).exactOptional();
 /** See `HiddenStart`. Passwords are never part of a journal. */
@@ -39,27 +40,33 @@ export async function startWith(
   tools: Tools,
 ): Promise<void> {
   const argv = hidden?.log ? [...command, '--appendonly', 'no'] : command;
-  if (!hidden?.password && !hidden?.user) return callManager(argv, tools);
-  const { credentials } = tools.target;
-  if (hidden.user && !credentials.password)
+  if (hidden === undefined) return callManager(argv, tools);
+  if (hidden.user && !tools.target.credentials.password)
     throw runErrors.notPossible({
       why: "this start needs your app's password, and the target has none now",
       instead: 'Plan it again: rediscue run restart-redis',
     });
-  const { apps, inFile } = await readLogins(hidden.file, tools);
-  const logins = [...(hidden.user ? [credentials] : []), ...apps.map(({ target }) => target.credentials)];
-  // A server doesn't start if it gets a user twice.
-  const lacking = logins.filter(
-    (each) => each.password && !isDefaultUser(each) && !inFile.includes(each.username ?? ''),
-  );
-  const users = new Map(lacking.toReversed().map(({ username, password }) => [username ?? '', password ?? '']));
-  const own = hidden.password ? chooseDefaultPassword(apps, tools) : '';
+  const logins = await readLogins(hidden.file, tools);
+  const users = findLackingUsers(hidden, logins, tools);
+  if (!hidden.password && users.size === 0) return callManager(argv, tools);
+  const own = hidden.password ? chooseDefaultPassword(logins.apps, tools) : '';
   const lines = [
     hidden.password && `requirepass ${escaped(own)}`,
     hidden.masterauth && `masterauth ${escaped(own)}`,
     ...Array.from(users, ([name, password]) => `user ${escaped(name)} on #${hashOf(password)} ${appRights}`),
   ];
   await callManager([...argv, '-'], tools, `\n${lines.filter(Boolean).join('\n')}\n`);
+}
+
+/** The users of the project's apps that the file lacks, with their passwords. */
+function findLackingUsers(hidden: HiddenSettings, { apps, inFile }: Logins, { target }: Tools): Map<string, string> {
+  // From a file that has users, somebody may have removed one on purpose.
+  const mayBeRemoved = !hidden.password && !hidden.user && inFile.some((name) => name !== 'default');
+  const others = mayBeRemoved ? [] : apps.map((each) => each.target.credentials);
+  const lacking = [...others, ...(hidden.user ? [target.credentials] : [])].filter(
+    (each) => each.password && !isDefaultUser(each) && !inFile.includes(each.username ?? ''),
+  );
+  return new Map(lacking.map(({ username, password }) => [username ?? '', password ?? '']));
 }
 
 /** Never the password of an app's own user, which would get all rights with it. Empty: an app needs it to stay open. */
@@ -84,7 +91,11 @@ export async function finishStart(
 ): Promise<Omit<Result, 'text'>> {
   const made = hidden?.password ? startLogin(tools.folder) : null;
   const place = made?.password && `The password of the user default is in ${relative(tools.project, made.file)}.`;
-  const warning = [hidden?.warning, place].filter(Boolean).join(' ') || null;
+  const users = hidden ? [...findLackingUsers(hidden, await readLogins(hidden.file, tools), tools).keys()] : [];
+  const others = users.filter((user) => !hidden?.user || user !== tools.target.credentials.username);
+  const created =
+    others.length > 0 && `Until Redis restarts, your project's users have the rights ${appRights}: ${listed(others)}.`;
+  const warning = [hidden?.warning, created, place].filter(Boolean).join(' ') || null;
   const unsaved = hidden?.log ? await turnLogOn(name, tools) : null;
   return { warning, unsaved, failure: unsaved };
 }
