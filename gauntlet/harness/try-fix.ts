@@ -165,8 +165,9 @@ async function edit(arranged: Arranged, home: string): Promise<Pasted> {
 async function pasteAndAccept(printed: PrintedFix, arranged: Arranged, folder: string): Promise<Pasted> {
   const pasted = await paste(printed, arranged, folder);
   // The writing app is connected. A person who has prepared it leaves out the check, as the screen says.
+  // Here each check still has to list clients, so that one that can never pass fails the fix.
   if (pasted.output.includes('Stopped: others may be connected')) {
-    const commands = printed.commands.map((line) => line.replaceAll(/[^&]*CLIENT LIST \| awk '[^']*' &&/g, ''));
+    const commands = printed.commands.map((line) => line.replaceAll('exit n != 1', 'exit n < 1'));
     return paste({ ...printed, commands }, arranged, folder);
   }
   const accepting = /^If you accept that: ((?:sudo .*)?rediscue run repair-.*)/m.exec(pasted.output)?.[1];

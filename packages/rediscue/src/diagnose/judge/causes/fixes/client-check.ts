@@ -4,14 +4,24 @@ import type { Action, Step } from './steps.ts';
 type Command = Extract<Step, { do: 'command' }>;
 
 const stopped = 'Stopped: others may be connected. When they are ready, leave out this check.';
+const refused = 'Stopped: the server listed no clients. Connect as a user that may run CLIENT LIST.';
 /** The one connection is that of the check. A refusal lists none. */
-const countClients = `/^id=/ {n++} END {if (n != 1) print "${stopped}"; exit n != 1}`;
+const verdict = `END {if (n != 1) print (n ? "${stopped}" : "${refused}"); exit n != 1}`;
+
+/** In a pod, redis-cli asks for the password on its output. awk would hold that back until the line ends. */
+const filtersFor = ({ pod, password }: Command['server']): string[][] =>
+  pod !== null && password !== 'none'
+    ? [
+        ['tee', '/dev/tty'],
+        ['awk', `/^id=/ {n++} ${verdict}`],
+      ]
+    : [['awk', `/^id=/ {n++; next} NF {print} ${verdict}`]];
 
 const checkClients = ({ server }: Command): Step => ({
   do: 'command',
   server,
   words: ['CLIENT', 'LIST'],
-  into: [['awk', countClients]],
+  into: filtersFor(server),
   isNeeded: true,
 });
 

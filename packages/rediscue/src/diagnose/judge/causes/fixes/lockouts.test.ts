@@ -40,7 +40,7 @@ test('a password in Kubernetes, and ACL LOAD, wait for a check of the clients', 
   const [inCluster, plain] = [await serverWith(inPod()), await serverWith({})];
   expect(finished(inCluster, fix('Set it', setPassword(inCluster)))).toMatchObject({
     title: expect.stringContaining('Give all clients the password first'),
-    commands: [expect.stringMatching(/CLIENT LIST \| awk .* && .*CONFIG SET requirepass/)],
+    commands: [expect.stringMatching(/--askpass CLIENT LIST \| tee \/dev\/tty \| awk .* && .*CONFIG SET requirepass/)],
   });
   expect(finished(plain, fix('Load', administer(plain, 'ACL', 'LOAD'))).commands).toEqual([
     expect.stringMatching(/CLIENT LIST \| awk .* && .*ACL LOAD$/),
