@@ -1,6 +1,6 @@
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { projectFolder, World } from '../../../../../testbed/index.ts';
 import { hideFiles, hideFolder } from './keep-private.ts';
 
@@ -26,6 +26,8 @@ test.each([
   [{ 'deploy/compose.yaml': 'services:\n  web:\n    build:\n      context: ..\n' }, '.rediscue\n'],
   [{ 'compose.yaml': 'services: { web: { build: . } }\n' }, '.rediscue\n'],
   [{ '.dockerignore': '.rediscue\n!.*\n' }, '.rediscue\n!.*\n.rediscue\n'],
+  [{ '.gitignore': 'uploads\n', 'web/app.js': '', 'web/uploads/a/Dockerfile': '' }, null],
+  [{ '.gitignore': 'Dockerfile\n', 'web/app.js': '', 'web/Dockerfile': '' }, '.rediscue\n'],
   [{ '.dockerignore': 'node_modules' }, 'node_modules\n.rediscue\n'],
   [{ '.dockerignore': 'dist\r\n' }, 'dist\r\n.rediscue\r\n'],
   [{ '.dockerignore': '**/.rediscue/\n' }, '**/.rediscue/\n'],
@@ -41,6 +43,20 @@ test('a build is found behind any number of folders', async () => {
   const others = Array.from({ length: 400 }, (_, index) => [`a${index}/notes.txt`, '']);
   const { read, hide } = projectWith(world, { ...Object.fromEntries(others), 'z/web/Dockerfile': '' });
   hide('.rediscue/runs');
+  expect(read('.dockerignore')).toBe('.rediscue\n');
+});
+
+test('a repository is walked again only after some minutes', async () => {
+  await using world = new World();
+  const { folder, read, hide } = projectWith(world, { 'web/app.js': '' });
+  hide('.rediscue/runs');
+  writeFileSync(join(folder, 'web/Dockerfile'), '');
+  hide('.rediscue/runs');
+  expect(read('.dockerignore')).toBeNull();
+  vi.setSystemTime(Date.now() + 600_000);
+  onTestFinished(() => void vi.useRealTimers());
+  hide('.rediscue/runs');
+  vi.useRealTimers();
   expect(read('.dockerignore')).toBe('.rediscue\n');
 });
 

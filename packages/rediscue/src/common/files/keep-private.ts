@@ -1,5 +1,6 @@
 // Keeps the secrets and data that we write out of `git add` and out of image builds. Where an ignore file can't be
 // written, the data counts more, and `audit` reports it.
+import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
 import { isSystemError } from '../errors/system-error.ts';
@@ -78,16 +79,47 @@ function foldersUpFrom(folder: string): string[] {
 /** Other people's code, and what tools keep for themselves. */
 const foreignFolder = /^(node_modules|vendor|venv|site-packages|\.(?!docker|devcontainer).*)$/;
 
+/** A command walks a repository once. The agent runs for weeks, and has to see new builds. */
+const walkLastsMs = 600_000;
+const walks = new Map<string, { at: number; files: string[] }>();
+
 /** Paths from `folder`. Outside a repository, it may be a home folder, so only folders for Dockerfiles are entered. */
 function listBuildFiles(folder: string): string[] {
-  const isWhole = isRepository(folder);
+  const near = walk(folder, (path) => /^\.?docker(\/|$)/.test(path));
+  return isRepository(folder) ? [...new Set([...near, ...walkRepository(resolve(folder))])] : near;
+}
+
+function walkRepository(folder: string): string[] {
+  const last = walks.get(folder);
+  if (last !== undefined && Date.now() - last.at < walkLastsMs) return last.files;
+  const ignored = listIgnored(folder);
+  const files = walk(folder, (path) => !foreignFolder.test(posix.basename(path)) && !ignored.has(`${path}/`));
+  walks.set(folder, { at: Date.now(), files });
+  return files;
+}
+
+/** A folder ends in `/`, and git doesn't enter it. Empty if git is missing or fails. */
+function listIgnored(folder: string): Set<string> {
+  const words = ['ls-files', '-z', '--others', '--ignored', '--exclude-standard', '--directory'];
+  // `core.fsmonitor` would run a program that the repository names. Windows would take a git from the working folder.
+  const { status, stdout } = spawnSync('git', ['-C', folder, '-c', 'core.fsmonitor=', ...words], {
+    cwd: dirname(process.execPath),
+    encoding: 'utf8',
+    timeout: 10_000,
+    maxBuffer: 64 * 2 ** 20,
+    windowsHide: true,
+  });
+  return new Set(status === 0 ? stdout.split('\0') : []);
+}
+
+function walk(folder: string, enters: (path: string) => boolean): string[] {
   const files: string[] = [];
   const waiting = ['.'];
   for (const path of waiting)
     for (const entry of wherePossible(() => readdirSync(join(folder, path), { withFileTypes: true })) ?? []) {
       const inner = posix.join(path, entry.name);
       if (!entry.isDirectory()) files.push(...(isBuildFile(entry.name) ? [inner] : []));
-      else if (isWhole ? !foreignFolder.test(entry.name) : /^\.?docker(\/|$)/.test(inner)) waiting.push(inner);
+      else if (enters(inner)) waiting.push(inner);
     }
   return files;
 }
