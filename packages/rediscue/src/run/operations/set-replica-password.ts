@@ -6,8 +6,7 @@ import { plural } from '../../common/text/plural.ts';
 import { poll } from '../../common/time/wait.ts';
 import { runErrors } from '../contract/errors.ts';
 import { onlyCopyOn, refuseOnlyCopy } from '../harms/only-copy.ts';
-import { hideSecrets } from '../passwords/files/hide-secrets.ts';
-import { configInProject } from '../passwords/files/in-git.ts';
+import { hideConfig, withExposure } from '../passwords/files/hide-secrets.ts';
 import { replicationPassword } from '../passwords/replication-password.ts';
 import { hasPublicFile } from '../passwords/save.ts';
 import { defineOperation } from '../plan/operation.ts';
@@ -101,9 +100,8 @@ export const setReplicaPasswordStep = defineOperation<typeof Input, { keys: numb
 
 async function savePassword(at: RunServer, tools: Tools): Promise<SavingResult> {
   const isPublic = await hasPublicFile(at, tools);
-  const inImages = isPublic ? null : await hideSecrets(await configInProject(at, tools), tools);
-  const saved = await saveForStep(at, ['masterauth'], tools.folder, isPublic);
-  return { ...saved, unsaved: saved.unsaved ?? inImages };
+  const exposure = isPublic ? null : await hideConfig(at, tools);
+  return withExposure(await saveForStep(at, ['masterauth'], tools.folder, isPublic), exposure);
 }
 
 const savedAs = ({ server }: Input): string => `masterauth-${encodeURIComponent(server)}`;

@@ -5,9 +5,11 @@ import { until } from '../../../common/time/wait.ts';
 import { parseInfo, parseInfoReplicas } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { clientsLeftOn } from '../../harms/readonly.ts';
+import { type Exposure, withExposure } from '../../passwords/files/hide-secrets.ts';
 import { defineOperation, losesNothing, type Result } from '../../plan/operation.ts';
 import { noteStart } from '../../saving/arguments.ts';
 import { bothOrNeither, rolesIn, writeRole } from '../../saving/mounted-role.ts';
+import type { SavingResult } from '../../saving/save.ts';
 import { redisCli } from '../../servers/by-hand.ts';
 import { hasHistoryOf, hostAndPort, leadsTo, primaryOf } from '../../servers/role.ts';
 import type { RunServer } from '../../servers/server.ts';
@@ -17,7 +19,7 @@ import { leaseMs, WritePause } from '../../servers/write-pause.ts';
 import { lockOutByUndo } from './app-login.ts';
 import { demote, disconnectByHand, disconnectClients } from './clients.ts';
 import { isHalfSaved, markSaving, repairHalfSaved, savingRoles, unmarkSaving } from './half-saved.ts';
-import { keepRole, requireSavedUndo } from './keep-role.ts';
+import { requireSavedUndo, saveRole } from './keep-role.ts';
 
 const Input = z.object({
   from: z.string(),
@@ -124,7 +126,13 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
     await old.connection.call(['CLIENT', 'UNPAUSE'], { timeoutMs: 1000 }).catch(() => undefined);
   }
   const done = `${to} is the primary now, and ${from} copies it`;
-  const keep = (name: string) => steadily(name, tools, (server) => keepRole(server, tools));
+  // A role is saved even if an image would get its password.
+  const exposures: (Exposure | null)[] = [];
+  const keep = async (name: string) => {
+    const [saved, exposure] = await steadily(name, tools, (server) => saveRole(server, tools));
+    exposures.push(exposure);
+    return saved;
+  };
   const kept: Result[] = [];
   const pair = { primaryFile, replicaFile, primary: hostAndPort(address).join(' ') };
   const saveBoth = async () => {
@@ -151,14 +159,14 @@ export async function exchange(from: string, to: string, tools: Tools, called?: 
       `A restart undoes this: only one of the two roles could be saved, so ${putBack} keeps its old one too. ` +
       `Remove \`replicaof\` from ${primaryFile ?? `the configuration of ${to}`}, ` +
       `and add \`replicaof ${primary}\` to ${replicaFile ?? `the configuration of ${from}`}.`;
-    return { text: `${done}${connected}`, unsaved, warning: repaired };
+    return exposures.reduce<SavingResult>(withExposure, { text: `${done}${connected}`, unsaved, warning: repaired });
   }
   const joined = (part: 'unsaved' | 'warning') => kept.flatMap((each) => each[part] ?? []).join(' ') || null;
-  return {
+  return exposures.reduce<SavingResult>(withExposure, {
     text: `${done}${kept.find(({ text }) => text !== '')?.text ?? ''}${connected}`,
     unsaved: joined('unsaved'),
     warning: [repaired, joined('warning')].filter(Boolean).join(' ') || null,
-  };
+  });
 }
 
 /** The pause of FAILOVER would outlast us by its whole timeout, so a replica that lags gets several short ones. */

@@ -1,8 +1,7 @@
 import { resolve } from 'node:path';
 import { isExplained, linesFor } from '../../../diagnose/judge/causes/config/server-start.ts';
 import { fileText, storingServer } from '../../acl/storage.ts';
-import { hideSecrets } from '../../passwords/files/hide-secrets.ts';
-import { configInProject } from '../../passwords/files/in-git.ts';
+import { type Exposure, hideConfig, withExposure } from '../../passwords/files/hide-secrets.ts';
 import { hasPublicFile } from '../../passwords/save.ts';
 import type { Result } from '../../plan/operation.ts';
 import { keptStarts, type NotedStart, noteStart } from '../../saving/arguments.ts';
@@ -15,13 +14,17 @@ import type { Tools } from '../../servers/tools.ts';
 
 /** Saves the new role, with both sides of a replica's login. `text` is a sentence if a restart undoes it. */
 export async function keepRole(server: RunServer, tools: Tools): Promise<SavingResult> {
+  return withExposure(...(await saveRole(server, tools)));
+}
+
+/** The same, with what image builds get of the saved password as a part of its own. */
+export async function saveRole(server: RunServer, tools: Tools): Promise<[SavingResult, Exposure | null]> {
   const noted = await noteStart(server, tools.folder);
   const login = (await primaryOf(server)) === null ? [] : ['masteruser', 'masterauth'];
   const accepted = await unsavedLogins(server, noted);
   const needed = [...login.filter((name) => isOnlyInMemory(noted, name)), ...accepted];
   const isPublic = needed.length > 0 && (await hasPublicFile(server, tools));
-  const inImages =
-    needed.length === 0 || isPublic ? null : await hideSecrets(await configInProject(server, tools), tools);
+  const exposure = needed.length === 0 || isPublic ? null : await hideConfig(server, tools);
   const inFiles = await save(server, ['replicaof', ...login, ...accepted], tools.folder, isPublic);
   const saving = await saveInCommand(server.name, noted, inFiles, tools);
   const unsaved = saving.unsaved.filter(
@@ -30,12 +33,13 @@ export async function keepRole(server: RunServer, tools: Tools): Promise<SavingR
   const role = unsaved.find(({ name, isSure }) => name === 'replicaof' && isSure);
   const why = saving.hasFile ? role?.why : 'it has no configuration file';
   const result = resultOf(server.name, { ...saving, unsaved });
-  return {
+  const kept = {
     ...result,
     // Sentinels give a server its role again.
-    unsaved: (saving.isManaged ? null : result.unsaved) ?? inImages,
+    unsaved: saving.isManaged ? null : result.unsaved,
     text: why === undefined ? '' : `. After a restart, ${server.name} has its old role again: ${why}`,
   };
+  return [kept, exposure];
 }
 
 /**

@@ -20,7 +20,7 @@ import { steadily } from '../../servers/steadily.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { WritePause } from '../../servers/write-pause.ts';
 import { demote } from './clients.ts';
-import { keepRole } from './keep-role.ts';
+import { keepRole, saveRole } from './keep-role.ts';
 
 /** Once Sentinel fails over, the old primary loses what it takes. If we are killed, its clients can leave meanwhile. */
 export const pauseMs = 30_000;
@@ -115,8 +115,9 @@ async function follow(old: string, to: string, tools: Tools): Promise<string> {
   const connected = await steadily(old, tools, async (server) =>
     (await primaryOf(server)) === to ? '' : demote(server, to),
   );
-  const kept = await steadily(old, tools, (server) => keepRole(server, { ...tools, folder: '' }));
-  return `${kept.text}${connected}`;
+  const [kept, exposure] = await steadily(old, tools, (server) => saveRole(server, { ...tools, folder: '' }));
+  const inImages = [exposure?.unsaved, exposure?.warning].filter(Boolean).join(' ').replace(/\.$/, '');
+  return `${kept.text}${connected}${inImages && `. ${inImages}`}`;
 }
 
 /** Finishes a failover that Sentinel has made while we were interrupted. */

@@ -1,23 +1,36 @@
 import { join, relative, resolve } from 'node:path';
+import { bytesOf } from '../../../common/files/bytes-of.ts';
 import { repositoryOf } from '../../../common/files/in-repository.ts';
 import { findBuildsAround, hideFromBuild, hideFromGit } from '../../../common/files/keep-private.ts';
 import { isSettingsFile } from '../../../common/names/settings-file.ts';
 import { withSlashes } from '../../../common/os/windows.ts';
 import type { Result } from '../../plan/operation.ts';
-import { type GitTools, gitStateOf } from './in-git.ts';
+import type { RunServer } from '../../servers/server.ts';
+import type { Tools } from '../../servers/tools.ts';
+import { configInProject, type GitTools, gitStateOf } from './in-git.ts';
+
+/** Sentences about image builds. */
+interface InImages {
+  /** The builds that still take a file with the password. */
+  exposed: string[];
+  /** The rules that were added to their ignore files. */
+  added: string[];
+}
+
+export type Exposure = Required<Pick<Result, 'unsaved' | 'warning'>>;
 
 /**
  * Keeps the project's files that get a password out of `git add` and out of image builds. An undo leaves the rules,
- * which do no harm. Returns sentences about the builds that still take one of them.
+ * which do no harm.
  */
-export async function hideSecrets(files: readonly string[], tools: GitTools): Promise<string | null> {
+export async function hideSecrets(files: readonly string[], tools: GitTools): Promise<InImages> {
   const paths = files.map((file) => resolve(tools.project, file));
   for (const path of paths.filter(isSettingsFile))
     if ((await gitStateOf(path, tools)) === 'untracked') hideFromGit(path);
-  return paths.length === 0 ? null : (await hideFromImages(paths, tools.project)).join(' ') || null;
+  return paths.length === 0 ? { exposed: [], added: [] } : hideFromImages(paths, tools.project);
 }
 
-async function hideFromImages(paths: readonly string[], project: string): Promise<string[]> {
+async function hideFromImages(paths: readonly string[], project: string): Promise<InImages> {
   const [{ filesAsStarted, readersFor }, { readProject }, { listImageBuilds, needsFile, takesFile }] =
     await Promise.all([
       import('../../../diagnose/targets/project/model.ts'),
@@ -35,7 +48,8 @@ async function hideFromImages(paths: readonly string[], project: string): Promis
   );
   // Builds may share their ignore file.
   const needed = pairs.filter(({ build, file }) => needsFile(build, file, reading, files));
-  return pairs.flatMap((pair) => {
+  const added: string[] = [];
+  const exposed = pairs.flatMap((pair) => {
     const { build, path, file } = pair;
     const [context, ignoreFile] = [join(top, build.context), join(top, build.ignoreFile)];
     const takes = `${build.dockerfile} copies ${file}, which now has the password`;
@@ -45,16 +59,32 @@ async function hideFromImages(paths: readonly string[], project: string): Promis
         `start, by a mount or \`env_file\`, and add the file to ${build.ignoreFile}.`
       );
     if (needed.some((other) => other.file === file && other.build.ignoreFile === build.ignoreFile)) return [];
-    return hideFromBuild(path, { context, ignoreFile }) ? [] : `${takes}, and ${build.ignoreFile} can't be written.`;
+    const before = bytesOf(ignoreFile)?.length;
+    if (!hideFromBuild(path, { context, ignoreFile })) return `${takes}, and ${build.ignoreFile} can't be written.`;
+    if (bytesOf(ignoreFile)?.length !== before)
+      added.push(`Added ${file} to ${build.ignoreFile}, so that no image gets the password.`);
+    return [];
   });
+  return { exposed: [...new Set(exposed)], added };
 }
 
 /** A first password that an image would get fails the run. An image that had the old one is no worse off. */
-export const reportExposure = (
-  inImages: string | null,
-  inGit: string | null,
-  isFirst: boolean,
-): Required<Pick<Result, 'unsaved' | 'warning'>> => ({
-  unsaved: isFirst ? inImages : null,
-  warning: [inGit, !isFirst && inImages].filter(Boolean).join(' ') || null,
+export const reportExposure = ({ exposed, added }: InImages, inGit: string | null, isFirst: boolean): Exposure => ({
+  unsaved: (isFirst && exposed.join(' ')) || null,
+  warning: [inGit, ...added, ...(isFirst ? [] : exposed)].filter(Boolean).join(' ') || null,
+});
+
+const plainPassword = /^[ \t]*((requirepass|masterauth|primaryauth)[ \t]+(?!""|'')\S|user[ \t].*[ \t]["']?>\S)/im;
+
+/** Call it before the server saves a password in its configuration file. */
+export async function hideConfig(at: RunServer, tools: Tools): Promise<Exposure> {
+  const files = await configInProject(at, tools);
+  const hadPassword = files.some((file) => plainPassword.test(bytesOf(resolve(tools.project, file))?.toString() ?? ''));
+  return reportExposure(await hideSecrets(files, tools), null, !hadPassword);
+}
+
+export const withExposure = <Saved extends Exposure>(saved: Saved, exposure: Exposure | null): Saved => ({
+  ...saved,
+  unsaved: [saved.unsaved, exposure?.unsaved].filter(Boolean).join(' ') || null,
+  warning: [saved.warning, exposure?.warning].filter(Boolean).join(' ') || null,
 });
