@@ -225,5 +225,6 @@ const isUnfinished = ({ text, status }: Answer): boolean =>
   status === 1 && /A restart gives .* again\./.test(text) && lastStepsIn(text).length > 0;
 
 export const hasNothingToDo = ({ text }: Answer): boolean => /run\/(nothing-to-do|unknown-run)/.test(text);
+/** Pasted advice begins with a `--dry-run`, whose last line says nothing about the run after it. */
 const isRefusal = ({ text, status }: Answer): boolean =>
-  status !== 0 && (/^rediscue: error/.test(text) || /nothing was changed/i.test(text));
+  status !== 0 && (/^rediscue: error/.test(text) || /nothing was changed(?!.*Changed, but not finished)/is.test(text));

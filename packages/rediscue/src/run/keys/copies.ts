@@ -137,7 +137,7 @@ export async function savedBytes(copy: Copy, folders: Folders): Promise<number> 
   return sum;
 }
 
-const pathsOf = async (copy: Copy, folders: Folders): Promise<string[]> =>
+export const pathsOf = async (copy: Copy, folders: Folders): Promise<string[]> =>
   (await filesOf(copy, folders)).map((file) => resolve(folders.project, file));
 
 /** The files that a step has written, from the project's folder, the oldest first. */

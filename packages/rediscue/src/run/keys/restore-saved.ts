@@ -1,10 +1,11 @@
+import { relative } from 'node:path';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
 import { type KeyServers, keysErrors, type RestoreResult } from '../../data/keys/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { Result } from '../plan/operation.ts';
 import type { Tools } from '../servers/tools.ts';
-import { type Copy, savedIn } from './copies.ts';
+import { type Copy, pathsOf, savedIn } from './copies.ts';
 import { withPrimaries } from './primaries.ts';
 
 type Restore = (
@@ -12,6 +13,9 @@ type Restore = (
   servers: KeyServers,
   onProgress: (done: number) => void,
 ) => Promise<RestoreResult>;
+
+const listFiles = async (copy: Copy, tools: Tools): Promise<string> =>
+  (await pathsOf(copy, tools)).map((path) => relative(tools.project, path)).join(', ');
 
 /** Restores what a step has saved, and says how much of it. Throws `run/refused` if a server refuses something. */
 export async function restoreSaved(copy: Copy, database: number, restore: Restore, tools: Tools): Promise<Result> {
@@ -25,7 +29,7 @@ export async function restoreSaved(copy: Copy, database: number, restore: Restor
       if (failed > 0)
         throw runErrors.refused({
           server: tools.target.fact.name,
-          command: plural(failed, 'command'),
+          command: `to restore ${plural(failed, 'key')} from ${await listFiles(copy, tools)}`,
           reply: firstFailure ?? '',
         });
     }

@@ -20,7 +20,7 @@ const consequences: Partial<Record<Harm, string>> = {
     'written in between.',
   'no-data': 'It then ignores its append-only file, and loses all keys that no snapshot has.',
   'no-saves': 'It then saves nothing, so the start after that loses all keys written in between.',
-  memory: 'Its data then has no room, so it loses keys by eviction.',
+  memory: 'Its data then has no room, so it refuses writes or loses keys by eviction.',
 };
 
 export interface Loss {
