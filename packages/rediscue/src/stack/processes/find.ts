@@ -51,7 +51,8 @@ export function findServers(files: Layout, members: readonly Member[], program: 
  */
 export function findSupervisors(folder: string): ProcessInfo[] {
   if (!hasProc()) return findMarked(layout(folder), 'supervisor');
-  return findSupervision(folder).filter(({ pid }) => isSupervisor(argumentsOf(pid)[2] ?? ''));
+  // One that an earlier release has started has an option of Node.js before its file.
+  return findSupervision(folder).filter(({ pid }) => argumentsOf(pid).slice(1, 3).some(isSupervisor));
 }
 
 /**
