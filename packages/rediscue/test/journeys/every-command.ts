@@ -69,7 +69,8 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call('cli MSET a 1 b 2 c 3', /OK/, 0, withClient);
     await call('connect node', /createSentinel/);
     await call('logs node-1', /Ready to accept/);
-    await call('diagnose', /Redis is working/);
+    // Other tests start beside this one, and the usual budget is too short for six servers then.
+    await call('diagnose --budget 60s', /Redis is working/);
     await call('backup create', /3 keys/);
     await call('failover --yes', /is now the primary/);
     await call('drill failover --yes', /node-\d/);
