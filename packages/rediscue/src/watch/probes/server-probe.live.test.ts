@@ -243,6 +243,24 @@ test('a server is neither down nor slow because the agent itself has too much to
   expect({ isUp, failure, isSlow: Number(latencyMs) > 60 }).toEqual({ isUp: true, failure: null, isSlow: false });
 });
 
+test('a dead server is down, also while the agent itself has too much to do', async () => {
+  await using world = new World();
+  const server = await startServer(world);
+  const probe = probeOf(world, server, { limitMs: 1000 });
+  await eventually('it is up', async () => (await probe.probe()).isUp);
+  await server.stop('SIGKILL');
+  let turns = 0;
+  const busy = setInterval(() => {
+    // The time for a restart is over long before. Giving up keeps a failure short.
+    if (++turns > 150) probe.close();
+    const until = performance.now() + 90;
+    while (performance.now() < until);
+  }, 1);
+  world.defer(() => clearInterval(busy));
+  expect((await probe.probe()).failure?.reason).toBe('refused');
+  expect(turns).toBeLessThanOrEqual(150);
+});
+
 test('a slow server is slow, also while the agent itself has much to do', async () => {
   await using world = new World();
   const server = await startServer(world);

@@ -178,12 +178,7 @@ export class ServerProbe {
   async #probe(): Promise<ProbeResult> {
     const at = this.#now();
     const began = performance.now();
-    const left = countdown(this.#limitMs);
-    let attempt = await this.#judged(at);
-    while (this.#wasUp && attempt.failure !== null && passing.has(attempt.failure.reason) && left() > retryMs) {
-      await pause(retryMs, this.#connection.signal);
-      attempt = await this.#judged(at);
-    }
+    const attempt = await this.#outlastRestart(at);
     const isUp = attempt.failure === null;
     if (attempt.failure?.reason !== 'not-checked') this.#wasUp = isUp;
     const samples = [...attempt.samples, ...this.#ownSamples(attempt, (performance.now() - began) / 1000)];
@@ -191,6 +186,20 @@ export class ServerProbe {
     const more = { ...this.#billing(), ...(this.#traffic && { traffic: this.#traffic }) };
     this.#traffic = null;
     return { at, isUp, ...this.#earlier.state, ...attempt, clients, samples, ...more };
+  }
+
+  /**
+   * Tries again until an attempt that began at the end of the time limit has failed too. That time is the clock's: a
+   * restart goes on while this process is busy, and a busy process would never get to the end of its own time.
+   */
+  async #outlastRestart(at: number): Promise<Attempt> {
+    const began = performance.now();
+    for (;;) {
+      const isLast = !this.#wasUp || performance.now() - began >= this.#patientMs() - retryMs;
+      const attempt = await this.#judged(at);
+      if (isLast || attempt.failure === null || !passing.has(attempt.failure.reason)) return attempt;
+      await pause(retryMs, this.#connection.signal);
+    }
   }
 
   /** While this process is often late, a server on the same machine is, too. */
