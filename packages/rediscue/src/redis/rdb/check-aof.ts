@@ -10,6 +10,7 @@ import { isNewerThanReader, SnapshotReader } from './read-snapshot.ts';
 import { newSnapshot, type Snapshot } from './snapshot-walk.ts';
 import { isBeyondReader, type Loadable } from './versions.ts';
 import { ByteWindow } from './window.ts';
+import { zerosAtEnd } from './zeros-at-end.ts';
 
 export interface AofLocation {
   /** The data directory (`dir`). */
@@ -202,22 +203,6 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
       `${behaviour(isCut, inSnapshot, isLast, options.loadTruncated ?? null)}`,
     keys: snapshot.keys + commands.commands,
   };
-}
-
-const readAtOnce = 64 * 1024;
-
-/** File systems fill the end of a file with zeros when the power is cut. None of them belongs to a command. */
-async function zerosAtEnd(handle: FileHandle, from: number, size: number): Promise<number> {
-  const buffer = Buffer.alloc(readAtOnce);
-  let end = size;
-  while (end > from) {
-    const start = Math.max(from, end - readAtOnce);
-    const { bytesRead } = await handle.read(buffer, 0, end - start, start);
-    const last = buffer.subarray(0, bytesRead).findLastIndex((byte) => byte !== 0);
-    if (last >= 0 || bytesRead === 0) return size - (start + last + 1);
-    end = start;
-  }
-  return size - from;
 }
 
 function newerThan(snapshot: Snapshot, loadable: Loadable | null | undefined): string | null {

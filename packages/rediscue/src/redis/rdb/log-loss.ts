@@ -1,4 +1,4 @@
-export interface CheckedPart {
+interface CheckedPart {
   file: string;
   state: string;
   bytes: number;

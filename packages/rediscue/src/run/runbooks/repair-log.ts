@@ -2,7 +2,6 @@ import { basename, join } from 'node:path';
 import { bytes } from '../../common/text/bytes.ts';
 import { plural } from '../../common/text/plural.ts';
 import { type DamagedLog, examineLog } from '../../data/backup/repair/log.ts';
-import { type CheckedPart, lossOfLog } from '../../redis/rdb/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { saveData } from '../operations/save-data.ts';
 import { lossUnlessAccepted } from '../plan/data-choice.ts';
@@ -75,13 +74,12 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
-    const parts = at.get('data')?.appendOnly?.parts ?? [];
-    const lost = lossText(log, readable, parts);
+    const lost = lossText(log, readable);
     // A command that a crash has cut off was never acknowledged.
     const isTorn =
       kind === 'damaged' &&
       !file.includes('.base.') &&
-      basename(parts.at(-1)?.file ?? '') === basename(file) &&
+      log.isLast &&
       situation.causes.every(({ code }) => code === 'persistence/log-truncated');
     return {
       title: `Repair the append-only file of ${at.subject}`,
@@ -103,22 +101,17 @@ export const repairLog = defineRunbook({
   },
 });
 
-/** What the repair of this log loses. What zeros at its end have replaced, as after a power cut, is gone already. */
-export function lossText(
-  { file, kind, lostBytes }: Pick<DamagedLog, 'file' | 'kind' | 'lostBytes'>,
-  readable: string,
-  parts: readonly CheckedPart[],
-): string {
+/**
+ * What the repair of this log loses. What zeros at its end have replaced, as after a power cut, is gone already. The
+ * diagnosis has no say: its time may have been over before it got as far as the damage.
+ */
+export function lossText({ file, kind, lostBytes, zeroBytes }: DamagedLog, readable: string): string {
   // A file that was cut doesn't show how long it was.
   if (file.includes('.base.'))
     return `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`;
   if (kind === 'missing') return `${basename(file)} is missing. Its writes and all later ones are lost.`;
-  const damaged = kind === 'manifest' ? parts.at(-1) : parts.find((part) => basename(part.file) === basename(file));
-  // The report's number, unless its check didn't get as far as the damage.
-  const isChecked = kind === 'damaged' && damaged?.lossBytes != null;
-  const zeros = damaged?.zeroBytes ?? 0;
-  const lost = (isChecked ? lossOfLog(parts) : null) ?? (lostBytes > zeros ? lostBytes : 0);
-  if (lost === 0) return zeros > 0 ? `${allKept} Zeros may have replaced ${bytes(zeros)} of later writes.` : allKept;
-  const are = lost === 1 ? 'is' : 'are';
-  return `${bytes(lost)} after the damage ${are} lost: later commands assume data that is missing.`;
+  if (lostBytes === 0) return allKept;
+  if (lostBytes === zeroBytes) return `${allKept} Zeros may have replaced ${bytes(zeroBytes)} of later writes.`;
+  const are = lostBytes === 1 ? 'is' : 'are';
+  return `${bytes(lostBytes)} after the damage ${are} lost: later commands assume data that is missing.`;
 }
