@@ -56,6 +56,7 @@ test.skipIf(!can('namespaces'))("the README's commands work together, without a 
   const watch = project.start('watch');
   await eventually('the app is ready', () => shop.stdout.includes('ready'));
   await eventually('the agent watches', () => watch.stdout.includes('Watching'), { withinMs: 180_000 });
+  project.preferAgent(watch);
   expect(await findings('audit')).toEqual([]);
   expect(await findings('diagnose')).toEqual([oneMachine]);
 

@@ -109,9 +109,13 @@ export class Project {
     const isStarted = () => watch.hasEnded || watch.stdout.includes('"event":"started"');
     await eventually('the agent watches', isStarted, { withinMs: 180_000 });
     if (watch.hasEnded) throw new Error(`the agent ended: ${watch.stdout}${watch.stderr}`);
-    // A message waits only 6 s for its cause, however busy other tests keep this machine.
-    if (isPreferred && can('cgroups')) for (const pid of watch.processes()) preferCpu(this.site.world, pid);
+    if (isPreferred) this.preferAgent(watch);
     return watch;
+  }
+
+  /** A message waits only 6 s for its cause, however busy other tests keep this machine. */
+  preferAgent(watch: Watch): void {
+    if (can('cgroups')) for (const pid of watch.processes()) preferCpu(this.site.world, pid);
   }
 
   /** Runs a command whose process doesn't matter. */

@@ -377,3 +377,14 @@ export const failedShortName: EndpointExample = {
 
 /** The usual example has clients on another machine. */
 export const localClients = { clients: { value: { byAddress: [{ address: '127.0.0.1', count: 10 }] } } };
+
+/** The running stack of `rediscue up`, with one server. */
+export const ownStack = {
+  folder: null,
+  host: '127.0.0.1',
+  ports: [6379],
+  isWanted: true,
+  isSupervised: true,
+  isRunning: true,
+  credentials: '.rediscue/connect.env',
+};

@@ -1,6 +1,6 @@
 import { mebibyte } from '../../../../common/text/bytes.ts';
 import type { Examples } from '../example.ts';
-import { containers, exampleContainer } from '../examples/parts.ts';
+import { configFile, containers, exampleContainer, ownStack } from '../examples/parts.ts';
 import { withQueue } from '../examples/queues.ts';
 import { debianUnit } from '../examples/units.ts';
 
@@ -30,6 +30,20 @@ export const examples: Examples = {
     {
       name: 'a 2 MiB limit is reached under noeviction',
       facts: { write: oom, info: { value: { used_memory: '2097152', maxmemory: '2097152' } } },
+    },
+    {
+      name: "the limit of a stack's server was lowered while it was being checked",
+      facts: {
+        endpoints: {
+          '127.0.0.1:6379': {
+            ...full(1),
+            config: { value: { values: { maxmemory: String(64 * mebibyte) } } },
+            configFile: configFile([['maxmemory', '64mb']], { foundBy: 'info', modifiedAt: null }),
+          },
+        },
+        machine: { ownStack },
+      },
+      leadsWith: "Set the limit back to the stack's 64 MiB",
     },
     {
       name: 'volatile-lru, and no key has a TTL',

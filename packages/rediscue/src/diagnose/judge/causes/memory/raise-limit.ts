@@ -1,5 +1,5 @@
 import { bytes, mebibyte, parseBytes } from '../../../../common/text/bytes.ts';
-import { bytesIn, differences, ownFile } from '../config/own-file.ts';
+import { bytesIn, ownFile } from '../config/own-file.ts';
 import type { EndpointView } from '../define.ts';
 import {
   type Action,
@@ -51,9 +51,8 @@ export function raiseBound(at: EndpointView, size: number, { before = '', after 
   return { ...action, steps: [...limitMemory(wanted), ...action.steps] };
 }
 
-/** What `rediscue up` gave the server, if that was changed since. Otherwise 0. */
+/** What `rediscue up` gave the server, or 0. CONFIG GET has no say: it may be from before the limit was lowered. */
 function limitOfStack(at: EndpointView): number {
   const file = ownStackOf(at) && ownFile(at);
-  const changed = file ? differences(at, file).find(({ name }) => name === 'maxmemory') : undefined;
-  return bytesIn(changed?.file ?? '') ?? 0;
+  return bytesIn(file?.directives.findLast(({ name }) => name === 'maxmemory')?.values[0] ?? '') ?? 0;
 }

@@ -1,15 +1,7 @@
 import type { Examples } from '../example.ts';
 import { exampleNow } from '../example-facts.ts';
+import { ownStack } from '../examples/parts.ts';
 
-const ownStack = {
-  folder: null,
-  host: '127.0.0.1',
-  ports: [6379],
-  isWanted: true,
-  isSupervised: true,
-  isRunning: true,
-  credentials: '.rediscue/connect.env',
-};
 const data = [{ servers: ['node-1'], keys: 300, at: exampleNow, left: 0 }];
 const backup = { id: 'redis_backup_20261120T090000Z_a1b2c3', at: exampleNow, keys: 290, isEncrypted: false };
 
