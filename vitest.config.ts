@@ -41,6 +41,8 @@ export default defineConfig({
     // Real servers start in a moment, on a loaded machine in several.
     testTimeout: 300_000,
     hookTimeout: 300_000,
+    // Like `eventually`. On a loaded machine, one question may take longer than the default of a second.
+    expect: { poll: { timeout: 60_000 } },
     // Each failure may have taken minutes. This is about ten of them: vitest also counts their files and groups.
     bail: process.env.CI ? 30 : 0,
     pool: 'forks',
