@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { Sequencer } from './scripts/check/sequencer.ts';
-import { spareWorkers, steadyWorkers } from './scripts/check/spare-workers.ts';
+import { fixedWorkers, workersWithSpare } from './scripts/check/spare-workers.ts';
 import { chosenTests, kindOf } from './scripts/check/test-kinds.ts';
 
 const include = chosenTests();
@@ -10,7 +10,7 @@ const kinds = new Set(include.map((file) => (file.includes('*') ? undefined : ki
 const onlyComputes = kinds.size === 1 && kinds.has('unit');
 const onlyWaits = !kinds.has('unit') && !kinds.has(undefined);
 /** In a short run, a spare worker's wait could take longer than it saves. */
-const spare = onlyWaits && include.length > 100 ? spareWorkers : 0;
+const withSpare = onlyWaits && include.length > 100 ? workersWithSpare : null;
 
 /** By default, V8 spends processor time to save memory. Parsers' tests make much garbage, and need a tenth less so. */
 const roomy = [
@@ -30,7 +30,7 @@ const setUps = [
   'no-programs',
   'shared-process',
   'standstill',
-  ...(spare > 0 ? ['wait-for-turn'] : []),
+  ...(withSpare === null ? [] : ['wait-for-turn']),
 ];
 
 export default defineConfig({
@@ -55,7 +55,7 @@ export default defineConfig({
     restoreMocks: true,
     setupFiles: setUps.map((name) => `./scripts/check/${name}.ts`),
     // Many tests wait for servers. By default, two cores get one worker.
-    maxWorkers: onlyComputes ? availableParallelism() : steadyWorkers + spare,
+    maxWorkers: onlyComputes ? availableParallelism() : (withSpare ?? fixedWorkers),
     sequence: { sequencer: Sequencer },
     reporters: ['default', './scripts/check/vitest-reporter.ts'],
   },
