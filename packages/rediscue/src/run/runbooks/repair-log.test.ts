@@ -28,20 +28,26 @@ async function examineChanged(changes: Partial<Record<keyof typeof whole, string
   const log = await examineLog(folder.path, names, new AbortController().signal);
   if (log === null) throw new Error('the log is whole');
   const { parts } = await checkAof({ directory: folder.path, fileName: 'a', folderName: 'log' });
-  return { text: lossText(log, '3 keys'), isLast: log.isLast, reported: lossOfLog(parts) };
+  return { text: lossText(log, '3 keys'), reported: lossOfLog(parts) };
 }
 
 const onlyZeros = 'Every write in these files is kept. Zeros may have replaced 4.0 KiB';
 
 test.each([
-  ['zeros end the last part', { 'a.2.incr.aof': write + zeros }, onlyZeros, true],
-  ['nothing else follows them', { 'a.1.incr.aof': write + zeros, 'a.2.incr.aof': '' }, onlyZeros, false],
-  ['the manifest is damaged too', { 'a.manifest': '?', 'a.2.incr.aof': write + zeros }, onlyZeros, false],
-  ['only the manifest is damaged', { 'a.manifest': '?' }, 'Every write in these files is kept.', false],
-  ['a part is missing', { 'a.1.incr.aof': null }, 'a.1.incr.aof is missing', false],
-  ['the base is damaged', { 'a.1.base.aof': write + zeros }, 'Only 3 keys can be read', false],
-])('the plan reads the loss from the files: %s', async (_, changes, text, isLast) => {
-  expect(await examineChanged(changes)).toMatchObject({ text: expect.stringContaining(text), isLast });
+  ['zeros end the last part', { 'a.2.incr.aof': write + zeros }, onlyZeros],
+  ['nothing else follows them', { 'a.1.incr.aof': write + zeros, 'a.2.incr.aof': '' }, onlyZeros],
+  ['the manifest is damaged too', { 'a.manifest': '?', 'a.2.incr.aof': write + zeros }, onlyZeros],
+  ['only the manifest is damaged', { 'a.manifest': '?' }, 'Every write in these files is kept.'],
+  ['a part is missing', { 'a.1.incr.aof': null }, 'a.1.incr.aof is missing'],
+  ['a part behind zeros is missing', { 'a.1.incr.aof': write + zeros, 'a.2.incr.aof': null }, '2.incr.aof is missing'],
+  [
+    'zeros end the base of a damaged manifest',
+    { 'a.manifest': '?', 'a.1.base.aof': write + zeros, 'a.1.incr.aof': '', 'a.2.incr.aof': '' },
+    'are lost',
+  ],
+  ['the base is damaged', { 'a.1.base.aof': write + zeros }, 'Only 3 keys can be read'],
+])('the plan reads the loss from the files: %s', async (_, changes, text) => {
+  expect((await examineChanged(changes)).text).toContain(text);
 });
 
 test.each([

@@ -74,12 +74,13 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
+    const parts = at.get('data')?.appendOnly?.parts ?? [];
     const lost = lossText(log, readable);
     // A command that a crash has cut off was never acknowledged.
     const isTorn =
       kind === 'damaged' &&
       !file.includes('.base.') &&
-      log.isLast &&
+      basename(parts.at(-1)?.file ?? '') === basename(file) &&
       situation.causes.every(({ code }) => code === 'persistence/log-truncated');
     return {
       title: `Repair the append-only file of ${at.subject}`,

@@ -26,10 +26,8 @@ export interface DamagedLog {
   commands: number;
   /** Bytes behind the damage, with those of later parts. */
   lostBytes: number;
-  /** Those of them that are zeros at the end of a part, as after a power cut. */
+  /** Those of them that are zeros in place of later writes, as after a power cut. */
   zeroBytes: number;
-  /** `file` is the part that the server wrote to last. */
-  isLast: boolean;
 }
 
 /** Examines the log of a data folder, or of a copy of it. Null if nothing is wrong, or its format is too new. */
@@ -49,33 +47,34 @@ export async function examineLog(folder: string, names: DataNames, signal: Abort
     commands: 0,
     lostBytes: 0,
     zeroBytes: 0,
-    isLast: false,
   };
   let isEnded = false;
   let isWhole = read.problem === null;
-  const found = (fault: Pick<DamagedLog, 'file' | 'kind' | 'isLast'>) => {
-    if (isWhole) Object.assign(log, fault);
+  const found = (file: string, kind: DamagedLog['kind']) => {
+    if (isWhole) Object.assign(log, { file, kind });
     isWhole = false;
   };
-  const live = liveParts({ parts, problem: null });
-  for (const entry of live) {
+  for (const entry of liveParts({ parts, problem: null })) {
     const file = text === null ? entry.name : join(names.logFolder, entry.name);
     const size = (await stat(join(folder, file)).catch(() => null))?.size ?? null;
     if (isEnded) {
+      // Zeros alone would lose nothing, so the loss begins here.
+      if (size === null && log.kind === 'damaged' && log.zeroBytes > 0 && log.lostBytes === log.zeroBytes)
+        Object.assign(log, { file, kind: 'missing' });
       log.lostBytes += size ?? 0;
       log.zeroBytes += await countZeros(join(folder, file), 0, size ?? 0);
       continue;
     }
     const part = size === null ? null : await readablePart(join(folder, file), 'log', signal);
     if (size !== null && part === null) return null;
-    if (!part?.isWhole) found({ file, kind: part === null ? 'missing' : 'damaged', isLast: entry === live.at(-1) });
+    if (part === null || !part.isWhole) found(file, part === null ? 'missing' : 'damaged');
     // A wrong checksum alone hides nothing of what follows.
     isEnded = part === null || !(part.isWhole || part.isOnlyChecksum);
     if (part === null) continue;
     log.keys += part.keys;
     log.commands += part.commands;
     log.lostBytes += part.lostBytes;
-    log.zeroBytes += await countZeros(join(folder, file), part.to, size ?? 0);
+    if (entry.type !== 'base') log.zeroBytes += await countZeros(join(folder, file), part.to, size ?? 0);
     if (part.isWhole || part.keys + part.commands > 0) log.kept.push({ entry, part: part.isWhole ? null : part });
   }
   return isWhole ? null : log;
