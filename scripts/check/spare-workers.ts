@@ -18,7 +18,7 @@ const patienceMs = 300_000;
 
 const idleMs = (): number => cpus().reduce((sum, { times }) => sum + times.idle, 0);
 
-/** `worker` counts from 1. Each further spare worker wants more idle time, so that they don't all begin at once. */
+/** `worker` counts from 1. So that they don't all begin at once, each further one wants more, and waits longer. */
 export async function waitForTurn(worker: number): Promise<void> {
   const rank = worker - steadyWorkers;
   if (rank <= 0) return;
@@ -27,5 +27,5 @@ export async function waitForTurn(worker: number): Promise<void> {
     await sleep(sampleMs);
     return idleMs() - before >= (rank * sampleMs) / 10;
   };
-  await until(hasTime, patienceMs, {});
+  await until(hasTime, patienceMs * (1 + rank / 10), {});
 }
