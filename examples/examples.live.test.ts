@@ -339,7 +339,7 @@ describe.skipIf(!can('containers') && !process.env.CI)('castmatch', () => {
     ['exited', 'container/exited', 'down'],
     ['unpublished', 'network/port-not-published', 'down'],
     ['duplicate', 'container/duplicate', 'healthy'],
-  ] as const)('the container of the conversations is %s: %s', { timeout: 120_000 }, async (fault, code, status) => {
+  ] as const)('the container of the conversations is %s: %s', async (fault, code, status) => {
     expect(seen((await example.rediscue('diagnose', engine.seen)).report)).toMatchObject(sound);
 
     await example.script('break.mjs', fault);

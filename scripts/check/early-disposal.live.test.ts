@@ -40,7 +40,7 @@ function earlyDisposals(folder: string, pattern: string): string[] {
   });
 }
 
-test('a promise that is returned under `using` is awaited', { timeout: 300_000 }, () => {
+test('a promise that is returned under `using` is awaited', () => {
   expect(earlyDisposals(join(import.meta.dirname, '../..'), '**/*.ts')).toEqual([]);
 });
 

@@ -28,7 +28,7 @@ it.each(['up', 'status', 'exec -- node', 'cli', 'logs', 'connect', 'failover', '
   },
 );
 
-it('talks to a server and reads files', { timeout: 120_000 }, async () => {
+it('talks to a server and reads files', async () => {
   const [server, empty] = [await startServer(world), await startServer(world)];
   const client = await server.client();
   await client.call('DEBUG', 'POPULATE', '20');

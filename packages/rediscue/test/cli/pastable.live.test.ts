@@ -44,7 +44,7 @@ test.each([
   expect(unpastable(commandLines(screen))).toHaveLength(1);
 });
 
-test('the commands for all examples of all causes can be pasted', { timeout: 240_000 }, async () => {
+test('the commands for all examples of all causes can be pasted', async () => {
   const lines: string[] = [];
   for (const example of causes.flatMap((cause) => examplesOf(cause).bad)) {
     const found = isRecorded(example) ? exampleFacts(example.facts) : await factsOfFiles(filesOf(example.files));

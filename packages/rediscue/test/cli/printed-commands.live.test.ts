@@ -71,57 +71,53 @@ test.each([
   ['a URL', false, false],
   ['a URL with a password, in another folder', true, true],
   ['a name, in another folder', false, true],
-])(
-  'each command that is printed for %s parses, and means that Redis',
-  { timeout: 240_000 },
-  async (kind, hasPassword, isElsewhere) => {
-    const password = world.secret();
-    const own = await startServer(world);
-    const login = hasPassword ? { password } : {};
-    const config = { maxmemory: '4mb', ...(hasPassword && { requirepass: password }) };
-    const named = await startServer(world, { config, login });
-    await fillMemory(await named.client(), 'cache');
-    const url = `redis://127.0.0.1:${named.port}`;
-    const project = projectFolder(world, {
-      '.env': `REDIS_URL=redis://127.0.0.1:${own.port}\n`,
-      ...(kind.startsWith('a name') && {
-        'rediscue.yaml': `targets:\n  a: redis://127.0.0.1:${own.port}\n  b: ${url}\n`,
-      }),
-    });
-    const typed = kind.startsWith('a name') ? 'b' : url.replace('//', hasPassword ? `//:${password}@` : '//');
-    const where = isElsewhere ? ['--project', basename(project)] : [];
-    const options = { folder: isElsewhere ? dirname(project) : project, environment: { DOCKER_HOST: 'unix:///none' } };
+])('each command that is printed for %s parses, and means that Redis', async (kind, hasPassword, isElsewhere) => {
+  const password = world.secret();
+  const own = await startServer(world);
+  const login = hasPassword ? { password } : {};
+  const config = { maxmemory: '4mb', ...(hasPassword && { requirepass: password }) };
+  const named = await startServer(world, { config, login });
+  await fillMemory(await named.client(), 'cache');
+  const url = `redis://127.0.0.1:${named.port}`;
+  const project = projectFolder(world, {
+    '.env': `REDIS_URL=redis://127.0.0.1:${own.port}\n`,
+    ...(kind.startsWith('a name') && {
+      'rediscue.yaml': `targets:\n  a: redis://127.0.0.1:${own.port}\n  b: ${url}\n`,
+    }),
+  });
+  const typed = kind.startsWith('a name') ? 'b' : url.replace('//', hasPassword ? `//:${password}@` : '//');
+  const where = isElsewhere ? ['--project', basename(project)] : [];
+  const options = { folder: isElsewhere ? dirname(project) : project, environment: { DOCKER_HOST: 'unix:///none' } };
 
-    const printed = new Map<string, string>();
-    for (const format of [[], ['--json']])
-      for (const line of calls) {
-        const words = [...line.split(' ').map((word) => (word === 'B' ? typed : word)), ...where, ...format];
-        const { stdout, stderr } = await runCommand(world, words, options);
-        expect(`${stdout}${stderr}`).not.toContain(password);
-        expect(stderr).not.toMatch(/\((cli\/(unknown|unexpected|missing)|internal)/);
-        expect.soft(unpastable(commandLines(`${stdout}${stderr}`)), line).toEqual([]);
-        const texts = format.length === 0 ? [stdout] : textsIn(JSON.parse(stdout));
-        for (const command of [...texts, stderr].flatMap(commandsIn)) printed.set(command, `${line} ${format}`);
-      }
-
-    const wrong: string[] = [];
-    const aboutRedis = new Set<string>();
-    for (const [line, from] of printed) {
-      const { command, call } = await parsed(line);
-      const specs = optionsOf(command);
-      if (isElsewhere && specs.project && call.options.project !== where[1] && !line.startsWith(`cd ${project} `))
-        wrong.push(`${from}: no project in ${line}`);
-      // A journal or a saved plan has the Redis, and an app chooses its own.
-      const knowsIt = specs.target?.isInJournal || call.options.plan !== undefined || call.dashesAt !== undefined;
-      if (knowsIt || (specs.target === undefined && command.name !== 'backup restore')) continue;
-      aboutRedis.add(command.name);
-      const target = String(call.options.target ?? call.options.to ?? call.arguments[targetArgumentOf(command)]);
-      if (target !== typed && target.replace(':***@', '').replace(/\/0$/, '') !== url)
-        wrong.push(`${from}: another Redis in ${line}`);
+  const printed = new Map<string, string>();
+  for (const format of [[], ['--json']])
+    for (const line of calls) {
+      const words = [...line.split(' ').map((word) => (word === 'B' ? typed : word)), ...where, ...format];
+      const { stdout, stderr } = await runCommand(world, words, options);
+      expect(`${stdout}${stderr}`).not.toContain(password);
+      expect(stderr).not.toMatch(/\((cli\/(unknown|unexpected|missing)|internal)/);
+      expect.soft(unpastable(commandLines(`${stdout}${stderr}`)), line).toEqual([]);
+      const texts = format.length === 0 ? [stdout] : textsIn(JSON.parse(stdout));
+      for (const command of [...texts, stderr].flatMap(commandsIn)) printed.set(command, `${line} ${format}`);
     }
-    expect(wrong).toEqual([]);
-    expect([...aboutRedis]).toEqual(
-      expect.arrayContaining(['diagnose', 'run', 'keys', 'keys delete', 'top', 'cli', 'config apply', 'acl apply']),
-    );
-  },
-);
+
+  const wrong: string[] = [];
+  const aboutRedis = new Set<string>();
+  for (const [line, from] of printed) {
+    const { command, call } = await parsed(line);
+    const specs = optionsOf(command);
+    if (isElsewhere && specs.project && call.options.project !== where[1] && !line.startsWith(`cd ${project} `))
+      wrong.push(`${from}: no project in ${line}`);
+    // A journal or a saved plan has the Redis, and an app chooses its own.
+    const knowsIt = specs.target?.isInJournal || call.options.plan !== undefined || call.dashesAt !== undefined;
+    if (knowsIt || (specs.target === undefined && command.name !== 'backup restore')) continue;
+    aboutRedis.add(command.name);
+    const target = String(call.options.target ?? call.options.to ?? call.arguments[targetArgumentOf(command)]);
+    if (target !== typed && target.replace(':***@', '').replace(/\/0$/, '') !== url)
+      wrong.push(`${from}: another Redis in ${line}`);
+  }
+  expect(wrong).toEqual([]);
+  expect([...aboutRedis]).toEqual(
+    expect.arrayContaining(['diagnose', 'run', 'keys', 'keys delete', 'top', 'cli', 'config apply', 'acl apply']),
+  );
+});

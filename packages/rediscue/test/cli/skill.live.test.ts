@@ -47,7 +47,7 @@ test('the skill has the name of its folder, a description, and one page', () => 
 
 test.each(commandsIn(reading))('`rediscue %s` works', (line) => run(...wordsOf(line)));
 
-test('the commands that need consent work with it', { timeout: 180_000 }, async () => {
+test('the commands that need consent work with it', async () => {
   const lines = commandsIn(changing);
   expect(lines).toHaveLength(7);
   for (const line of lines) await run(...wordsOf(line), ...(/--fix|^(?:run|keys|undo)/.test(line) ? ['--yes'] : []));

@@ -54,7 +54,7 @@ async function archiving(
 
 const offsetOf = async (client: Client) => Number(await client.info('master_repl_offset'));
 
-it('brings a cluster back to a time, out of a bucket, encrypted', { timeout: 300_000 }, async () => {
+it('brings a cluster back to a time, out of a bucket, encrypted', async () => {
   await using world = new World();
   const bucket = await startObjectStore(world);
   const { nodes, target } = await startCluster(world, { primaries: 3, replicas: 1, config: patientReplicas });
@@ -120,7 +120,7 @@ it('brings a cluster back to a time, out of a bucket, encrypted', { timeout: 300
   for (const client of clients) client.close();
 });
 
-it('follows a Sentinel group through a failover, over TLS', { timeout: 300_000 }, async () => {
+it('follows a Sentinel group through a failover, over TLS', async () => {
   await using world = new World();
   const authority = new Authority(world);
   const password = world.secret();

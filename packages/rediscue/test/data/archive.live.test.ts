@@ -96,7 +96,7 @@ it('loses nothing that a client waited for, whenever it is killed, and takes an 
   client.close();
 });
 
-it('undoes an accident as often as it is asked to, with any credentials', { timeout: 120_000 }, async () => {
+it('undoes an accident as often as it is asked to, with any credentials', async () => {
   await using world = new World();
   const password = world.secret();
   const server = await startServer(world, {

@@ -5,7 +5,7 @@ import { startServer, World } from '../../../../testbed/index.ts';
 import { storeBackup } from '../../src/data/backup/stored.fixture.ts';
 import { runCommand } from '../run.ts';
 
-it("--quiet doesn't hide an emptied server or a damaged backup from cron", { timeout: 120_000 }, async () => {
+it("--quiet doesn't hide an emptied server or a damaged backup from cron", async () => {
   await using world = new World();
   const { port } = await startServer(world, { config: { 'repl-diskless-sync-delay': '0' } });
   const [target, store] = [`redis://127.0.0.1:${port}`, join(world.folder, 'store')];

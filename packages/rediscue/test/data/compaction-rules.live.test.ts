@@ -6,7 +6,7 @@ import { startWithModule } from './with-modules.ts';
 /** DUMP of a value of the module type TSDB-TYPE. */
 const dump = Buffer.from(`07814d20c1f9360f1001000900${'0'.repeat(16)}`, 'hex');
 
-it('names the time series whose compaction rules a copy lacks', { timeout: 180_000 }, async () => {
+it('names the time series whose compaction rules a copy lacks', async () => {
   await using world = new World();
   const { server, url } = await startWithModule(world, ([name, key = '']) => {
     if (name === 'DUMP') return ['GET', key];

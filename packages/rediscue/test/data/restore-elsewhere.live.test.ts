@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
-it('a restore to another server says what stays behind', { timeout: 180_000 }, async () => {
+it('a restore to another server says what stays behind', async () => {
   await using world = new World();
   const [from, to] = [await startServer(world), await startServer(world)];
   const run = async (...args: string[]) => (await runCommand(world, ['backup', ...args, '--store', 'store'])).stdout;

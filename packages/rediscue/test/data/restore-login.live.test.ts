@@ -5,7 +5,7 @@ import { runCommand } from '../run.ts';
 const password = 'kq83nd02mx';
 const locked = { config: { requirepass: password }, login: { password } };
 
-test('a restore and its undo use the password that the project has for that server', { timeout: 180_000 }, async () => {
+test('a restore and its undo use the password that the project has for that server', async () => {
   await using world = new World();
   const [server, other] = [await startServer(world, locked), await startServer(world, locked)];
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://:${password}@127.0.0.1:${server.port}/0\n` });

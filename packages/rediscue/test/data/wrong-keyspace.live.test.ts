@@ -72,7 +72,7 @@ async function backUpOneKey(): Promise<void> {
 describe.each([
   ['no keyspace section', withoutSection],
   ['a keyspace section and a DBSIZE that count nothing', uncounted],
-])('a server with %s', { timeout: 120_000 }, (_, imitation) => {
+])('a server with %s', (_, imitation) => {
   it('is counted and backed up whole', async () => {
     const { url, client } = await start(imitation);
     await client.call('DEBUG', 'POPULATE', '300', 'order');
@@ -97,7 +97,7 @@ describe.each([
   });
 });
 
-it('finds, saves and clears keys of other databases, also without FLUSHALL', { timeout: 120_000 }, async () => {
+it('finds, saves and clears keys of other databases, also without FLUSHALL', async () => {
   const { url, client } = await start(withoutSection, 'FLUSHALL');
   await client.call('SELECT', '33');
   await client.call('DEBUG', 'POPULATE', '7');
@@ -107,7 +107,7 @@ it('finds, saves and clears keys of other databases, also without FLUSHALL', { t
   expect(await client.call('DBSIZE')).toBe(0);
 });
 
-it("changes nothing on a server that doesn't say whether it has keys", { timeout: 120_000 }, async () => {
+it("changes nothing on a server that doesn't say whether it has keys", async () => {
   const { url, client } = await start(refusing('DBSIZE', 'SCAN'));
   await client.call('DEBUG', 'POPULATE', '5');
   await backUpOneKey();
@@ -117,7 +117,7 @@ it("changes nothing on a server that doesn't say whether it has keys", { timeout
   expect(await client.call('DBSIZE')).toBe(5);
 });
 
-it('makes no backup if SCAN hides the keys that DBSIZE counts', { timeout: 60_000 }, async () => {
+it('makes no backup if SCAN hides the keys that DBSIZE counts', async () => {
   const { url, client } = await start((name) => (name === 'SCAN' ? script("return {'0', {}}") : undefined));
   await client.call('DEBUG', 'POPULATE', '5');
   expect(await backup('create', url)).toMatchObject({ status: 3, stderr: expect.stringContaining('0 of the 5 keys') });

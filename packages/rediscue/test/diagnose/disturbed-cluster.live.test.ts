@@ -138,7 +138,6 @@ function passesCheck({ network, password }: SeparateCluster, address: string): P
 
 test.skipIf(!can('firewall')).concurrent.for(cases)(
   "no bare tick while Redis's own check fails: $name (seed $seed)",
-  { timeout: 180_000 },
   async ({ seed, name, causes, disturb }, { annotate, skip }) => {
     await using world = new World();
     const [cluster, random] = [await startSeparateCluster(world), seeded(seed + 1)];

@@ -37,7 +37,7 @@ async function send(server: Server, times: number, ...command: string[]): Promis
   for (let count = 0; count < times; count++) await client.quietly(...command);
 }
 
-describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
+describe.each(serverBinaries)('%s', (binary) => {
   const start = (config: Record<string, string> = {}) =>
     startServer(world, { binary, config: { ...quiet, ...config } });
 
@@ -150,7 +150,7 @@ describe.each(serverBinaries)('%s', { timeout: 180_000 }, (binary) => {
   });
 });
 
-test('a new group is quiet; then it shows an empty restart, and a failover', { timeout: 180_000 }, async () => {
+test('a new group is quiet; then it shows an empty restart, and a failover', async () => {
   const { primary, replicas } = await startReplicated(world, { primary: { config: { save: '""', appendonly: 'no' } } });
   const [replica = primary] = replicas;
   expect(await harmOf(urlOf(primary))).toEqual([]);
@@ -165,7 +165,7 @@ test('a new group is quiet; then it shows an empty restart, and a failover', { t
   expect(await harmOf(urlOf(replica))).toMatchObject([{ kind: 'failover' }]);
 });
 
-test('of two servers, incidents names the right one, and what it could not read', { timeout: 180_000 }, async () => {
+test('of two servers, incidents names the right one, and what it could not read', async () => {
   const other = await startServer(world, { config: quiet });
   const full = await startServer(world, { config: { ...quiet, maxmemory: '1' } });
   await full.call('ACL', 'SETUSER', 'app', 'on', '>long-enough-7Qz', '~*', '+@all', '-slowlog');

@@ -82,7 +82,6 @@ const cases: Case[] = [
 
 test.skipIf(!can('namespaces')).concurrent.for(cases)(
   'the printed commands work, and keep all keys: $name',
-  { timeout: 180_000 },
   async ({ cause, prints, disturb }, { annotate, expect }) => {
     await using world = new World();
     const cluster = await startSeparateCluster(world, { 'cluster-replica-no-failover': 'yes' });

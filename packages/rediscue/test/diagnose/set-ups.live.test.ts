@@ -61,7 +61,7 @@ async function startApp(folder: string, variables: Files, ...options: string[]):
   await eventually('it connects', () => readFileSync(ready, 'utf8') !== '');
 }
 
-test('while an app runs, unused files change neither the verdict nor the server', { timeout: 300_000 }, async () => {
+test('while an app runs, unused files change neither the verdict nor the server', async () => {
   const settings = fc.constantFrom<(url: string) => { files: Files; variables: Files }>(
     (url) => ({ files: { '.env': `REDIS_URL=${url}\n` }, variables: {} }),
     (url) => ({ files: {}, variables: { REDIS_URL: url } }),

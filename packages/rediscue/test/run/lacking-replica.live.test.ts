@@ -60,7 +60,7 @@ test('another replica is chosen, although it is writable', async () => {
   expect(await ask(whole, 'ROLE')).toMatch(/^master/);
 });
 
-test('Sentinel is made to choose the replica that has all keys', { timeout: 180_000 }, async () => {
+test('Sentinel is made to choose the replica that has all keys', async () => {
   const open = { host: site.network.inside, through: site.network.exec };
   const options = { ...open, config: { bind: '0.0.0.0', 'protected-mode': 'no' } };
   const servers = { primary: options, replica: options, sentinel: options, lines: patientSentinels };

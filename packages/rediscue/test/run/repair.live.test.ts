@@ -166,7 +166,7 @@ test('keys of a snapshot that the server has ignored come back, beside newer one
   expect(await server.call('DBSIZE')).toBe(1);
 });
 
-test('the user chooses between a damaged snapshot and a whole copy', { timeout: 180_000 }, async () => {
+test('the user chooses between a damaged snapshot and a whole copy', async () => {
   const server = await start(6421);
   const data = join(server.folder, 'data');
   const file = join(data, 'dump.rdb');

@@ -45,7 +45,6 @@ const untilItStops = (primary: Server) =>
 
 test.concurrent.for(['its Sentinels', 'its own address'])(
   'a primary that is named by %s is not replaced during a slow restart',
-  { timeout: 180_000 },
   async (by) => {
     await using world = new World();
     // 22 s are longer than the first rise of their patience.
@@ -60,7 +59,6 @@ test.concurrent.for(['its Sentinels', 'its own address'])(
 
 test.concurrent.for([['run resume'], ['undo']])(
   'after a kill, `%s` gives the Sentinels their patience back',
-  { timeout: 180_000 },
   async ([command = '']) => {
     await using world = new World();
     using group = await startGroup(world, 2000);
@@ -76,7 +74,7 @@ test.concurrent.for([['run resume'], ['undo']])(
   },
 );
 
-test.concurrent('a primary that does not start again is replaced', { timeout: 180_000 }, async () => {
+test.concurrent('a primary that does not start again is replaced', async () => {
   await using world = new World();
   using group = await startGroup(world, 2000);
   const { primary, replicas } = group;
@@ -91,7 +89,7 @@ test.concurrent('a primary that does not start again is replaced', { timeout: 18
   await eventually('the replica is the primary', isReplaced, { withinMs: 90_000 });
 });
 
-test.concurrent('if the Sentinels refuse to wait, a restart needs consent', { timeout: 180_000 }, async () => {
+test.concurrent('if the Sentinels refuse to wait, a restart needs consent', async () => {
   await using world = new World();
   using group = await startGroup(world, 0);
   for (const each of group.sentinels) await each.call('ACL', 'SETUSER', 'default', '-sentinel|set');
@@ -103,7 +101,7 @@ test.concurrent('if the Sentinels refuse to wait, a restart needs consent', { ti
   expect((await group.run(group.target(), waiver.split(' '))).stdout).toContain('is restarted');
 });
 
-test.concurrent('Sentinels also wait for the start of a dead primary', { timeout: 180_000 }, async () => {
+test.concurrent('Sentinels also wait for the start of a dead primary', async () => {
   await using world = new World();
   using group = await startGroup(world, 0);
   const { primary, sentinels } = group;
@@ -116,7 +114,7 @@ test.concurrent('Sentinels also wait for the start of a dead primary', { timeout
   expect([group.hasFailedOver(), await group.patience()]).toEqual([false, [100_000]]);
 });
 
-test.concurrent('a server that the plan had no time to find is not called unknown', { timeout: 180_000 }, async () => {
+test.concurrent('a server that the plan had no time to find is not called unknown', async () => {
   await using world = new World();
   using group = await startGroup(world, 0);
   const during = async (pid: number) => {
@@ -131,7 +129,7 @@ test.concurrent('a server that the plan had no time to find is not called unknow
   expect(status, stderr).toBe(0);
 });
 
-test.concurrent('Sentinels with two addresses, or no file, get their patience back', { timeout: 180_000 }, async () => {
+test.concurrent('Sentinels with two addresses, or no file, get their patience back', async () => {
   await using world = new World();
   using group = await startGroup(world, 7000);
   // A file that is mounted on its own can't be replaced either.

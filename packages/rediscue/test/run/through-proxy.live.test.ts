@@ -5,7 +5,6 @@ import { proxiedStack } from '../stack/render/proxied.ts';
 
 test.skipIf(!can('haproxy'))(
   "changes through a proxy name the primary's own address, so an undo finds it after a failover",
-  { timeout: 120_000 },
   async () => {
     const world = new World();
     onTestFinished(() => world.end());

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import { runCommand } from '../run.ts';
 
-test("with --yes, a plan's warnings are in the text and in JSON", { timeout: 180_000 }, async () => {
+test("with --yes, a plan's warnings are in the text and in JSON", async () => {
   await using world = new World();
   const server = await startServer(world, { config: { save: '3600 1', user: 'cron on >secret ~* +get +set' } });
   await server.call('SET', 'order', 'paid');

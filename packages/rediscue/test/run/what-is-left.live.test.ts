@@ -20,7 +20,7 @@ async function project(options: ServerOptions = {}) {
   return { server, url, run };
 }
 
-test('after an empty start, the cause is named, and so are stopped writes', { timeout: 180_000 }, async () => {
+test('after an empty start, the cause is named, and so are stopped writes', async () => {
   const { server, run } = await project({ config: { save: '""', appendonly: 'no' } });
   expect(await run('run stop-writes --dry-run')).toContain(`${server.configFile}, so it lasts through a restart`);
   await run('run stop-writes --yes');
@@ -34,7 +34,7 @@ test('after an empty start, the cause is named, and so are stopped writes', { ti
   expect(await run('run allow-writes --yes')).not.toContain('blocks all writes');
 });
 
-test('an undo that lacks rights says so, and works with more of them', { timeout: 180_000 }, async () => {
+test('an undo that lacks rights says so, and works with more of them', async () => {
   const { server, url, run } = await project();
   await server.call('SET', 'cart:1', 'saved');
   await run('backup create --store store');

@@ -65,7 +65,7 @@ function leaveOutdatedNode(host: SshHost): void {
   copyFileSync(process.execPath, join(host.home, folder, 'real'));
 }
 
-describe.skipIf(!can('sshd'))('what rediscue ssh copies', { timeout: 240_000 }, () => {
+describe.skipIf(!can('sshd'))('what rediscue ssh copies', () => {
   test('our Node.js, if the far one is too old; a cut copy is never used', async () => {
     await using world = new World();
     const host = await startSshHost(world, { isBusybox: true, tools: { node: 'exit 1' } });

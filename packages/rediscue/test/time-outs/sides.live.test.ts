@@ -11,13 +11,13 @@ test.runIf(process.platform === 'linux').each<Scene>([
   { ...usual, fault: 'blocked-loop', how: 'found' },
   { ...usual, fault: 'holds-all-connections', how: 'pid', isShared: true },
   { ...usual, fault: 'slow-script', how: 'watched', hasTls: true },
-])('$fault is blamed on its side, for an app that is $how', { timeout: 90_000 }, async (scene) => {
+])('$fault is blamed on its side, for an app that is $how', async (scene) => {
   await using world = new World();
   const { exit, named, report } = await trial(world, scene, budget);
   expect({ exit, named, app: report.app }).toEqual({ exit: 1, named: [sides[scene.fault]], app: 'fails' });
 });
 
-test.runIf(can('pythonClients'))('a worker that waits in BLPOP is healthy', { timeout: 90_000 }, async () => {
+test.runIf(can('pythonClients'))('a worker that waits in BLPOP is healthy', async () => {
   await using world = new World();
   const { exit, named } = await trial(world, { ...usual, client: 'python', fault: 'waiting-worker', how: 'watched' });
   expect({ exit, named }).toEqual({ exit: 0, named: [] });

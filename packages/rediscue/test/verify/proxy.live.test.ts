@@ -6,7 +6,7 @@ import { rediscue } from '../run.ts';
 import { proxiedStack } from '../stack/render/proxied.ts';
 
 /** One stack, and one failover after another. */
-describe.skipIf(!can('haproxy'))('the proxy of a rendered stack', { timeout: 180_000 }, () => {
+describe.skipIf(!can('haproxy'))('the proxy of a rendered stack', () => {
   const world = new World();
   let running: Awaited<ReturnType<typeof proxiedStack>>;
   const primary = () => running.stack.primaries()[0]?.address ?? '';

@@ -11,7 +11,6 @@ interface Listed {
 
 test.skipIf(!can('haproxy')).each(["the proxy's URL", 'the settings of a rendered agent'])(
   'with %s, a failover is one message, and a dead proxy is a page',
-  { timeout: 180_000 },
   async (way) => {
     await using world = new World();
     const { stack, proxy, url, agentProject } = await proxiedStack(world);

@@ -4,7 +4,7 @@ import { startArchive } from './archive.fixture.ts';
 
 const config = { 'repl-ping-replica-period': '3600', 'repl-diskless-sync-delay': '0' };
 
-it('is not promoted by FAILOVER, though it is the first replica and has every write', { timeout: 90_000 }, async () => {
+it('is not promoted by FAILOVER, though it is the first replica and has every write', async () => {
   await using world = new World();
   const primary = await startServer(world, { config });
   const archive = await startArchive(world, primary.port);
@@ -19,7 +19,7 @@ it('is not promoted by FAILOVER, though it is the first replica and has every wr
   await archive.end();
 });
 
-it.for(['+info', '-info'])("doesn't hold up a shutdown, with %s", { timeout: 90_000 }, async (rule, { skip }) => {
+it.for(['+info', '-info'])("doesn't hold up a shutdown, with %s", async (rule, { skip }) => {
   await using world = new World();
   const server = await startServer(world, { config });
   const client = await server.client();

@@ -33,46 +33,42 @@ function damageLast(folder: string): void {
   overwrite(last, Math.floor(statSync(last).size / 2), Buffer.from([0x01]));
 }
 
-it.runIf(can('mounts'))(
-  'loses nothing while the disk is full, and restores nothing from changed bits',
-  { timeout: 180_000 },
-  async () => {
-    await using world = new World();
-    const folder = join(world.folder, 'store');
-    smallDisk(world, folder, 4 * mebibyte);
-    const server = await startServer(world);
-    const archive = await startArchive(world, server.port);
-    const filler = join(folder, '.filler');
-    expect(() => writeFileSync(filler, Buffer.alloc(8 * mebibyte))).toThrow('ENOSPC');
-    const before = await write(server, 0);
-    await archive.seen('trouble');
-    expect(archive.events.findLast(({ event }) => event === 'trouble')).toMatchObject({
-      with: 'store',
-      error: { code: 'store/failed' },
+it.runIf(can('mounts'))('loses nothing while the disk is full, and restores nothing from changed bits', async () => {
+  await using world = new World();
+  const folder = join(world.folder, 'store');
+  smallDisk(world, folder, 4 * mebibyte);
+  const server = await startServer(world);
+  const archive = await startArchive(world, server.port);
+  const filler = join(folder, '.filler');
+  expect(() => writeFileSync(filler, Buffer.alloc(8 * mebibyte))).toThrow('ENOSPC');
+  const before = await write(server, 0);
+  await archive.seen('trouble');
+  expect(archive.events.findLast(({ event }) => event === 'trouble')).toMatchObject({
+    with: 'store',
+    error: { code: 'store/failed' },
+  });
+  const after = await write(server, 50);
+  rmSync(filler);
+  await archive.holds(after.offset);
+  const isNews = (each: ArchiveEvent) => each.event === 'recovered' || (each.event === 'trouble' && !each.isRepeated);
+  expect(archive.events.filter((each) => isNews(each) && 'with' in each && each.with === 'store')).toMatchObject([
+    { event: 'trouble' },
+    { event: 'recovered' },
+  ]);
+  await archive.end();
+  expect(await restored(world, archive.store, { beforeOffset: before.offset })).toEqual(before.contents);
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual(after.contents);
+
+  for (const part of ['segments', 'timelines']) {
+    damageLast(join(folder, 'archive', part));
+    await expect(restored(world, archive.store, { at: 'latest' })).rejects.toMatchObject({
+      code: 'archive/unreadable',
+      message: expect.stringContaining(part),
     });
-    const after = await write(server, 50);
-    rmSync(filler);
-    await archive.holds(after.offset);
-    const isNews = (each: ArchiveEvent) => each.event === 'recovered' || (each.event === 'trouble' && !each.isRepeated);
-    expect(archive.events.filter((each) => isNews(each) && 'with' in each && each.with === 'store')).toMatchObject([
-      { event: 'trouble' },
-      { event: 'recovered' },
-    ]);
-    await archive.end();
-    expect(await restored(world, archive.store, { beforeOffset: before.offset })).toEqual(before.contents);
-    expect(await restored(world, archive.store, { at: 'latest' })).toEqual(after.contents);
+  }
+});
 
-    for (const part of ['segments', 'timelines']) {
-      damageLast(join(folder, 'archive', part));
-      await expect(restored(world, archive.store, { at: 'latest' })).rejects.toMatchObject({
-        code: 'archive/unreadable',
-        message: expect.stringContaining(part),
-      });
-    }
-  },
-);
-
-it('loses nothing while a bucket refuses and hangs up', { timeout: 180_000 }, async () => {
+it('loses nothing while a bucket refuses and hangs up', async () => {
   await using world = new World();
   const bucket = await startObjectStore(world, 'b2');
   const server = await startServer(world);

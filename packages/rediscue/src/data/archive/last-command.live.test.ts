@@ -6,7 +6,7 @@ import { planReplay } from './replay-plan.ts';
 
 const never = new AbortController().signal;
 
-it('finds a command by the beginning of its key, and the others of its burst', { timeout: 60_000 }, async () => {
+it('finds a command by the beginning of its key, and the others of its burst', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'repl-ping-replica-period': '3600' } });
   const archive = await startArchive(world, server.port);

@@ -68,7 +68,7 @@ it('follows a shard that joins a cluster, and restores no time at which it was n
   expect(await restored(world, archive.store, { at: offered?.until ?? between })).toEqual(before.contents);
 });
 
-it('stays with its shard when the first slot has moved to another one', { timeout: 180_000 }, async () => {
+it('stays with its shard when the first slot has moved to another one', async () => {
   await using world = new World();
   const { nodes } = await startCluster(world, { primaries: 2 });
   const [first, second] = nodes as [(typeof nodes)[0], (typeof nodes)[0]];
@@ -84,7 +84,7 @@ it('stays with its shard when the first slot has moved to another one', { timeou
   expect(archive.events.filter(({ event }) => event === 'following')).toHaveLength(2);
 });
 
-it('makes a new backup if a shard was removed while it was stopped', { timeout: 180_000 }, async () => {
+it('makes a new backup if a shard was removed while it was stopped', async () => {
   await using world = new World();
   const [first, second] = (await startCluster(world, { primaries: 2 })).nodes as [Server, Server];
   await (await startArchive(world, first.port)).end();
@@ -96,7 +96,7 @@ it('makes a new backup if a shard was removed while it was stopped', { timeout: 
   await archive.seen('backup').finally(archive.end);
 });
 
-it('restores the time just before the history of a shard broke off', { timeout: 180_000 }, async () => {
+it('restores the time just before the history of a shard broke off', async () => {
   await using world = new World();
   const config = { 'enable-debug-command': 'yes' };
   const [first, second] = (await startCluster(world, { primaries: 2, config })).nodes as [Server, Server];
@@ -114,7 +114,7 @@ it('restores the time just before the history of a shard broke off', { timeout: 
   expect(await restored(world, archive.store, { at })).toEqual(contents);
 });
 
-it('keeps a key that has left its shard, if its arrival is not stored yet', { timeout: 180_000 }, async () => {
+it('keeps a key that has left its shard, if its arrival is not stored yet', async () => {
   await using world = new World();
   const [from, to] = (await startCluster(world, { primaries: 2 })).nodes as [Server, Server];
   await from.call('MSET', '{b}1', 'in slot 3300', '{b}2', 'too');

@@ -5,7 +5,7 @@ import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 
 const never = new AbortController().signal;
 
-it('replays the commands of a server that renamed them', { timeout: 120_000 }, async () => {
+it('replays the commands of a server that renamed them', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'rename-command': ['FLUSHALL wipe_b840fc', 'DEL del_9a77'] } });
   const archive = await startArchive(world, server.port);

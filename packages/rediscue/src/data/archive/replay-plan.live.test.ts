@@ -37,7 +37,7 @@ it(`restores ${pointsInTime} moments of a random workload exactly`, {
   await Promise.all([work(), work()]);
 });
 
-it('restores the end of the archive that ran longest, of two side by side', { timeout: 120_000 }, async () => {
+it('restores the end of the archive that ran longest, of two side by side', async () => {
   await using world = new World();
   const server = await startServer(world);
   const first = await startArchive(world, server.port);
@@ -58,7 +58,7 @@ it('restores the end of the archive that ran longest, of two side by side', { ti
   expect(timelines.at(-1)?.continues, 'where the first ended').toBe(timelines[0]?.id);
 });
 
-it('does not restore the end of an earlier run for a time after all that is stored', { timeout: 120_000 }, async () => {
+it('does not restore the end of an earlier run for a time after all that is stored', async () => {
   await using world = new World();
   const server = await startServer(world);
   for (const value of ['1', '2']) {

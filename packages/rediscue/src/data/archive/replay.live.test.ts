@@ -6,7 +6,7 @@ import { contentsOf, restored, restoredFromFiles, startArchive } from './archive
 
 const config = { appendonly: 'yes', appendfsync: 'always', 'repl-diskless-sync-delay': '0' };
 
-it('restores hash fields whose first TTL is over at the time of the restore', { timeout: 90_000 }, async ({ skip }) => {
+it('restores hash fields whose first TTL is over at the time of the restore', async ({ skip }) => {
   await using world = new World();
   const server = await startServer(world, { config });
   const client = await server.client();
@@ -34,21 +34,17 @@ it('restores hash fields whose first TTL is over at the time of the restore', { 
 
 const loadmodule = '/usr/lib/redis/modules/redisearch.so';
 
-it.for(['its command', 'RESTORE'])(
-  'loads a module that is first used after the base, by %s',
-  { timeout: 90_000 },
-  async (way, { skip }) => {
-    skip(!existsSync(loadmodule) || 'RUN_SERVERS' in process.env, "needs the system's server and redis-redisearch");
-    await using world = new World();
-    const server = await startServer(world, { config: { ...config, loadmodule } });
-    const archive = await startArchive(world, server.port);
-    const source = way === 'RESTORE' ? await startServer(world, { config: { loadmodule } }) : server;
-    await source.call('FT.SUGADD', 'names', 'hello', '1');
-    if (source !== server) await source.call('MIGRATE', '127.0.0.1', String(server.port), 'names', '0', '30000');
-    const { offset, contents } = await contentsOf(server);
-    await archive.holds(offset);
-    await archive.end();
-    expect(await restored(world, archive.store, { at: 'latest' })).toEqual(contents);
-    expect(await restoredFromFiles(world, server)).toEqual(contents);
-  },
-);
+it.for(['its command', 'RESTORE'])('loads a module that is first used after the base, by %s', async (way, { skip }) => {
+  skip(!existsSync(loadmodule) || 'RUN_SERVERS' in process.env, "needs the system's server and redis-redisearch");
+  await using world = new World();
+  const server = await startServer(world, { config: { ...config, loadmodule } });
+  const archive = await startArchive(world, server.port);
+  const source = way === 'RESTORE' ? await startServer(world, { config: { loadmodule } }) : server;
+  await source.call('FT.SUGADD', 'names', 'hello', '1');
+  if (source !== server) await source.call('MIGRATE', '127.0.0.1', String(server.port), 'names', '0', '30000');
+  const { offset, contents } = await contentsOf(server);
+  await archive.holds(offset);
+  await archive.end();
+  expect(await restored(world, archive.store, { at: 'latest' })).toEqual(contents);
+  expect(await restoredFromFiles(world, server)).toEqual(contents);
+});

@@ -5,7 +5,7 @@ import { eventually, overwrite, startServer, World } from '../../../../../testbe
 import { startArchive } from './archive.fixture.ts';
 import { neededFor } from './rehearsal.ts';
 
-it('restores the archive by itself, and continues from a new backup if that fails', { timeout: 120_000 }, async () => {
+it('restores the archive by itself, and continues from a new backup if that fails', async () => {
   await using world = new World();
   const server = await startServer(world);
   await server.call('MSET', 'a', '1', 'b', '2');

@@ -7,7 +7,7 @@ import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 
 const never = new AbortController().signal;
 
-it('begins again if its store is emptied, or its backup is gone', { timeout: 120_000 }, async () => {
+it('begins again if its store is emptied, or its backup is gone', async () => {
   await using world = new World();
   const server = await startServer(world);
   await server.call('SET', 'before', '1');

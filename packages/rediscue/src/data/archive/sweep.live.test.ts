@@ -4,7 +4,7 @@ import { startServer, World } from '../../../../../testbed/index.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 import { sweepArchive } from './sweep.ts';
 
-it('keeps the times at which a server was idle after its backup', { timeout: 90_000 }, async () => {
+it('keeps the times at which a server was idle after its backup', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'repl-ping-replica-period': '3600' } });
   await server.call('SET', 'a', '1');

@@ -6,7 +6,7 @@ import { openStore } from '../backup/stores/index.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
 import { planReplay } from './replay-plan.ts';
 
-it('finds a time between two writes, and refuses one that it does not hold', { timeout: 120_000 }, async () => {
+it('finds a time between two writes, and refuses one that it does not hold', async () => {
   await using world = new World();
   const server = await startServer(world);
   const archive = await startArchive(world, server.port);
@@ -32,7 +32,7 @@ it('finds a time between two writes, and refuses one that it does not hold', { t
     });
 });
 
-it('refuses a time while the first backup was made, as its data is from later', { timeout: 60_000 }, async () => {
+it('refuses a time while the first backup was made, as its data is from later', async () => {
   await using world = new World();
   // The server waits this long before it makes a snapshot.
   const server = await startServer(world, { config: { 'repl-diskless-sync-delay': '3' } });
@@ -59,7 +59,7 @@ it('refuses a time while the first backup was made, as its data is from later', 
   expect(await at(Math.ceil(durationMs))).toEqual({ databases: {}, functions: null, modules: null });
 });
 
-it('says so if the archive was away at that time', { timeout: 60_000 }, async () => {
+it('says so if the archive was away at that time', async () => {
   await using world = new World();
   const server = await startServer(world);
   const times: Date[] = [];

@@ -51,7 +51,7 @@ test.concurrent('a primary that stays dead through a long hold is replaced after
   expect([notes, (await readViews()).map((view) => view?.downAfterMs)]).toEqual([[], [usualMs, usualMs, usualMs]]);
 });
 
-test.concurrent('the start of a dead primary lets a failover that has begun finish', { timeout: 120_000 }, async () => {
+test.concurrent('the start of a dead primary lets a failover that has begun finish', async () => {
   await using world = new World();
   await using group = await startGroup(world);
   // With one candidate, the election can't end in a tie.

@@ -72,7 +72,7 @@ test("the app's own user keeps its new password, and stays switched off", async 
   expect(String(await server.call('ACL', 'LIST'))).toContain('user importer off');
 });
 
-test('each Redis has its own unfinished rotation', { timeout: 120_000 }, async () => {
+test('each Redis has its own unfinished rotation', async () => {
   await using world = new World();
   const [other, own] = [await start(world), await start(world)];
   for (const { server, login } of [own, other]) await server.client(login);

@@ -7,7 +7,7 @@ import { findAccidents } from './find-accidents.ts';
 
 const signal = new AbortController().signal;
 
-it('finds what deleted data, with the place just before it', { timeout: 60_000 }, async () => {
+it('finds what deleted data, with the place just before it', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'rename-command': 'FLUSHDB wipe' } });
   const archive = await startArchive(world, server.port);
@@ -80,7 +80,7 @@ it('finds what deleted data, with the place just before it', { timeout: 60_000 }
   ]);
 });
 
-it('reports writes that are missing in the archive', { timeout: 60_000 }, async () => {
+it('reports writes that are missing in the archive', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'repl-backlog-size': '16kb' } });
   const client = await server.client();

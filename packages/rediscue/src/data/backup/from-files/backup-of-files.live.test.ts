@@ -6,7 +6,7 @@ import { backupOfFiles } from './backup-of-files.ts';
 import { dataFilesAt, otherLogs } from './data-files.ts';
 import { savedAt } from './file-times.ts';
 
-it('reads a snapshot and an append-only file as a server does, up to a command', { timeout: 60_000 }, async () => {
+it('reads a snapshot and an append-only file as a server does, up to a command', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { appendonly: 'yes', 'aof-timestamp-enabled': 'yes' } });
   const client = await server.client();

@@ -10,7 +10,7 @@ import { restoreToServer } from './to-server.ts';
 const signal = new AbortController().signal;
 const onProgress = () => undefined;
 
-it('reports what the server has, also while programs write to it', { timeout: 60_000 }, async () => {
+it('reports what the server has, also while programs write to it', async () => {
   await using world = new World();
   const server = await startServer(world);
   const target = parseTarget(`redis://127.0.0.1:${server.port}`, { kind: 'argument', name: null, place: null }, {});
@@ -41,7 +41,7 @@ it('reports what the server has, also while programs write to it', { timeout: 60
   client.close();
 });
 
-it('accepts that a waiting worker takes a job, but not that keys are evicted', { timeout: 60_000 }, async () => {
+it('accepts that a waiting worker takes a job, but not that keys are evicted', async () => {
   await using world = new World();
   const server = await startServer(world, { config: { 'maxmemory-policy': 'volatile-lru' } });
   const target = parseTarget(`redis://127.0.0.1:${server.port}`, { kind: 'argument', name: null, place: null }, {});

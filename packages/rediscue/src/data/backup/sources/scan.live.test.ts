@@ -16,7 +16,7 @@ const onProgress = () => undefined;
 const targetAt = (port: number) =>
   parseTarget(`redis://127.0.0.1:${port}`, { kind: 'argument', name: null, place: null }, {});
 
-it('backs up and restores a server that has no replication', { timeout: 60_000 }, async () => {
+it('backs up and restores a server that has no replication', async () => {
   await using world = new World();
   const usual = await startServer(world);
   const managed = await startServer(world, { config: { 'rename-command': ['PSYNC ""', 'SYNC ""'] } });
