@@ -6,7 +6,8 @@ import { isHostOfContainers, isOwnMachine } from '../common/network/own-machine.
 import { openEngines } from '../diagnose/sources/probes/runtime/engines.ts';
 import { isFrom } from '../redis/target/compose-origin.ts';
 import type { Target } from '../redis/target/index.ts';
-import { isSame, oneTarget, projectTargets, targetInUse } from './one-target.ts';
+import { isSame } from '../redis/target/same.ts';
+import { oneTarget, projectTargets, targetInUse } from './one-target.ts';
 
 const engineMs = 5000;
 

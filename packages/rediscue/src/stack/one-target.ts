@@ -4,29 +4,33 @@ import { type Address, addressText } from '../common/network/address.ts';
 import { printable } from '../common/text/printable.ts';
 import { loadConfig } from '../config/load.ts';
 import { refuseNearMiss } from '../config/refuse-near-miss.ts';
-import { whyOtherServer } from '../diagnose/checks/other-server.ts';
 import type { DiagnoseRequest } from '../diagnose/request.ts';
 import { probeErrors } from '../diagnose/sources/probes/errors.ts';
 import { activeTunnel } from '../diagnose/sources/probes/tunnel.ts';
 import { isServerAt } from '../diagnose/targets/configured.ts';
 import { isPublishedTwin } from '../diagnose/targets/containers.ts';
 import { targetsOf } from '../diagnose/targets/index.ts';
+import { whyOtherServer } from '../diagnose/targets/other-server.ts';
 import { withTimeToRead } from '../diagnose/targets/project/files.ts';
-import { comparable, inDatabase, type Target } from '../redis/target/index.ts';
+import { inDatabase, type Target } from '../redis/target/index.ts';
+import { isSame } from '../redis/target/same.ts';
 
 /** Time for reading what the project declares. */
 const readingMs = 10_000;
+
+type Choice = Pick<DiagnoseRequest, 'skipsUnits' | 'followsSetUp' | 'isOfRun'>;
 
 /**
  * The one target of a command: a URL, a name of rediscue.yaml, the folder of a stack of ours, or without a text what
  * the project declares, where that is one place. The address of a stack of ours, or nothing at all, means the stack.
  * Throws `diagnose/no-target`, `cli/several-targets`, `config/unknown-target`, `stack/stopped` and `server/unusable`.
  */
-export async function oneTarget(text: string | undefined, context: Context, followsSetUp = false): Promise<Target> {
-  if (text?.includes('://') || activeTunnel() !== null) return declaredTarget(text, context);
+export async function oneTarget(text: string | undefined, context: Context, choice: Choice = {}): Promise<Target> {
+  if (text?.includes('://') || activeTunnel() !== null)
+    return declaredTarget(text, context, null, { ...choice, followsSetUp: false });
   const { proxyAddress, refuseStopped, stackTarget } = await import('./stack-target.ts');
   const stack = await stackTarget(text ?? '.rediscue', context);
-  if (stack === null) return declaredTarget(text, context, null, followsSetUp);
+  if (stack === null) return declaredTarget(text, context, null, choice);
   const declared =
     text !== undefined
       ? stack
@@ -43,7 +47,7 @@ export async function oneTarget(text: string | undefined, context: Context, foll
 
 /** The same for a command that only reads. Without a text, it means the server of the set-up that is in use. */
 export async function targetInUse(text: string | undefined, context: Context): Promise<Target> {
-  const target = await oneTarget(text, context, true);
+  const target = await oneTarget(text, context, { followsSetUp: true });
   return context.database === undefined ? target : inDatabase(target, context.database);
 }
 
@@ -53,10 +57,10 @@ export type ProjectContext = Pick<Context, 'folder' | 'environment' | 'signal' |
 export const projectTargets = async (context: ProjectContext): Promise<readonly Target[]> =>
   (await readTargets(undefined, context)).found.targets;
 
-export async function readTargets(
+async function readTargets(
   text: string | undefined,
   { folder, environment, signal, budgetMs = readingMs }: ProjectContext,
-  choice: Pick<DiagnoseRequest, 'skipsUnits' | 'followsSetUp'> = {},
+  choice: Choice = {},
 ) {
   const config = await loadConfig(folder);
   if (text !== undefined) refuseNearMiss(text, Object.keys(config?.settings.targets ?? {}));
@@ -83,10 +87,10 @@ async function declaredTarget(
   text: string | undefined,
   context: Context,
   stack: { target: Target; proxy: Address | null } | null = null,
-  followsSetUp = false,
+  choice: Choice = {},
 ): Promise<Target> {
   const skipsUnits = stack !== null && text === undefined;
-  const { found, request, reported } = await readTargets(text, context, { skipsUnits, followsSetUp });
+  const { found, request, reported } = await readTargets(text, context, { ...choice, skipsUnits });
   const meant = async (target: Target): Promise<Target> => {
     const isOfStack = stack !== null && isSame(target, stack.target);
     const why = isOfStack ? null : await whyOtherServer(target, found.model, request, context.signal);
@@ -111,13 +115,4 @@ async function declaredTarget(
   if (targets.some((target) => !joined.has(target)))
     throw errors.severalTargets({ names: targets.map(({ fact }) => fact.name) });
   return meant(first);
-}
-
-/** One server, or one group of them: any node of a cluster and any Sentinel leads to all of it. */
-export function isSame({ fact }: Target, { fact: other }: Target): boolean {
-  if (fact.kind !== other.kind || fact.path !== other.path || fact.primaryName !== other.primaryName) return false;
-  const [some, others] = [comparable(fact.addresses), comparable(other.addresses)].map((each) => each.map(addressText));
-  return fact.kind === 'server' || fact.kind === 'unix'
-    ? String(some) === String(others)
-    : some?.some((address) => others?.includes(address)) === true;
 }

@@ -1,7 +1,6 @@
 import type { Context } from '../common/command/context.ts';
 import { errors } from '../common/errors/errors.ts';
 import type { Config } from '../config/read.ts';
-import { whyOtherServer } from '../diagnose/checks/other-server.ts';
 import { diagnose, factsFor } from '../diagnose/index.ts';
 import { probeErrors } from '../diagnose/sources/probes/errors.ts';
 import { settingsOf } from '../diagnose/targets/app-settings.ts';
@@ -9,6 +8,7 @@ import { configuredApp, variablesOf } from '../diagnose/targets/configured.ts';
 import { onlyTargets } from '../diagnose/targets/index.ts';
 import { requireEnvironment, withoutShellsRedis } from '../diagnose/targets/named-environment.ts';
 import { NoTarget } from '../diagnose/targets/no-target.ts';
+import { whyOtherServer } from '../diagnose/targets/other-server.ts';
 import { reachTargets } from '../diagnose/targets/reach.ts';
 import type { Fact, Facts } from '../facts/index.ts';
 import { withheldPasswordText } from '../facts/targets/withheld-password.ts';

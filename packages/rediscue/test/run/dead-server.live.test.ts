@@ -162,10 +162,19 @@ test("a typed address gets the project's password, and doesn't show that there w
   const words = ['run', 'restart-redis', '--target', `127.0.0.1:${primary}`, '--yes'];
   expect(await runWith([], ...words)).toMatchObject({ status: 3, stderr: expect.stringContaining('REDIS_PASSWORD') });
   const urls = [`REDIS_URL=redis://:of-the-shop@localhost:${primary}`];
+  expect((await runWith(urls, 'diagnose', `127.0.0.1:${primary}`, '-v')).stdout).not.toContain('--daemonize');
   expect(await runWith(urls, ...words)).toMatchObject({ status: 0 });
   expect([stranger('DBSIZE'), call(primary, 'DBSIZE')]).toEqual([expect.stringContaining('NOAUTH'), '500']);
   expect(await runWith(urls, 'undo', '--yes')).toMatchObject({ status: 0, stdout: expect.stringContaining('Undone') });
   expect(await runWith([`REDIS_URL=redis://localhost:${primary}`], ...words)).toMatchObject({ status: 0 });
+});
+
+test("a typed address doesn't get the password of an app whose port can't be read", async () => {
+  passwords[6379] = 'of-another-project';
+  await start(6379, ['requirepass of-another-project']);
+  const lines = ['REDIS_HOST=127.0.0.1', 'REDIS_PORT=port-of-the-shop', 'REDIS_PASSWORD=of-the-shop'];
+  await runWith(lines, 'run', 'restart-redis', '--target', '127.0.0.1:6379', '--dry-run');
+  expect(call(6379, 'ACL', 'LOG')).toBe('');
 });
 
 test.each([

@@ -90,13 +90,10 @@ async function namedOrDeclared(
       (await conf?.confTarget(text, request.project, signal)) ??
       parseTarget(text, { kind: 'argument', name: null, place: null }, environment);
     const given = applyEnvironment(target, environment);
-    const lacksLogin =
-      conf !== null || (request.isOfRun && given.credentials.username === null && !text.includes('***'));
-    const logins = lacksLogin ? await import('./projects-login.ts') : null;
-    const whole = behindProxy(
-      ownStack,
-      (await logins?.withProjectsLogin(given, conf && text, request, signal)) ?? given,
-    );
+    const logins = conf || (request.isOfRun && !text.includes('***')) ? await import('./project-login.ts') : null;
+    const readDeclared = () => namedOrDeclared({ ...request, targets: [], needsAppsTarget: true }, cluster, signal);
+    const lookup = { typed: given, confFile: conf && text, request, readDeclared };
+    const whole = behindProxy(ownStack, (await logins?.withProjectLogin(lookup, signal)) ?? given);
     // Not for the app's user: an app on this machine really can't follow the names that containers announce.
     const mayBeRendered = whole.credentials.username === 'admin' && whole.fact.addresses[0]?.host === '127.0.0.1';
     const rendered = mayBeRendered ? await import('./rendered-ports.ts') : null;

@@ -22,7 +22,7 @@ export interface TargetRequest extends SourceRequest, Probing {
   needsAppsTarget?: boolean;
   /** What runs decides which of the project's set-ups counts. Not for changes: they must always mean one server. */
   followsSetUp?: boolean;
-  /** A run may start the server, so a typed address doesn't say that it had no password. */
+  /** A typed address without a password gets the one that the project has for that server. */
   isOfRun?: boolean;
   /** Replaces the database of each target. */
   database?: number;

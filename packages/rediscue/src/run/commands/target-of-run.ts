@@ -7,7 +7,6 @@ import { targetsOf } from '../../diagnose/targets/index.ts';
 import { withoutLogin } from '../../facts/own/run-servers.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { oneTarget } from '../../stack/one-target.ts';
-import { withProjectLogin } from '../../stack/project-login.ts';
 import { runErrors } from '../contract/errors.ts';
 import { nameInJournal } from '../journal/name-in-journal.ts';
 import type { RunRecord } from '../journal/records.ts';
@@ -63,12 +62,10 @@ export async function targetOf(
   const targets =
     text === null
       ? (await targetsOf({ ...(await requestFor(null, context)), reported: name }, null, context.signal)).targets
-      : [await oneTarget(text, context)];
-  const same =
+      : [await oneTarget(text, context, { isOfRun: true })];
+  const found =
     targets.find(({ fact }) => fact.name === name) ??
     targets.find(({ fact }) => withoutLogin(fact.name) === withoutLogin(name));
-  // The run itself may have taken its password from the project.
-  const found = same && text !== null ? await withProjectLogin(same, context) : same;
   if (found !== undefined && again === undefined && named !== null && name.includes('***') && !hasPassword(found))
     throw runErrors.noPassword({ id, target: name });
   if (found !== undefined) return found;

@@ -23,7 +23,6 @@ import { explainRights } from '../../../data/group/missing-right.ts';
 import { layout } from '../../../stack/layout.ts';
 import { oneTarget } from '../../../stack/one-target.ts';
 import { locate } from '../../../stack/open-stack.ts';
-import { withProjectLogin } from '../../../stack/project-login.ts';
 import { sourceFromFiles } from './from-files.ts';
 import { rebuiltAt } from './point-in-time.ts';
 import type { RestoreRequest } from './request.ts';
@@ -39,9 +38,7 @@ export async function restoreBackup(request: RestoreRequest, context: Context): 
   await refuseFolder(request, context);
   const { backup: id, to, pointInTime, keys } = request;
   const into =
-    'folder' in to
-      ? to
-      : { named: to.server, target: await withProjectLogin(await oneTarget(to.server, context), context) };
+    'folder' in to ? to : { named: to.server, target: await oneTarget(to.server, context, { isOfRun: true }) };
   const target = 'target' in into ? into.target : null;
   const restore = (source: RestoreSource): Promise<Restore> => {
     if ('folder' in into) return restoreIntoFolder(into.folder, source, request, context);

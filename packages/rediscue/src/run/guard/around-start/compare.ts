@@ -101,9 +101,11 @@ export async function compare(
     verdict.harms.push({ key: 'run/new-errors', summary: `${server} refuses the credentials of your app. ${next}` });
   }
   if (verdict.harms.length === 0)
-    await ask('whether all your apps can log in', async () =>
-      verdict.harms.push(...(await findRefusedApps(start, tools))),
-    );
+    await ask('whether all your apps can log in', async () => {
+      const { harms, notes } = await findRefusedApps(start, tools);
+      verdict.harms.push(...harms);
+      verdict.notes.push(...notes);
+    });
   // A run that changes passwords checks the logins after its last step.
   if (!start.mayLockOut && !changesPasswords(journal.record) && verdict.harms.length === 0)
     await askServer('whether your app logs in again', async (at) => {

@@ -8,18 +8,20 @@ import { startLogin } from '../../servers/credentials.ts';
 import type { Tools } from '../../servers/tools.ts';
 
 /** Tries the credentials of all the project's apps on a server whose arguments were lost. */
-export async function findRefusedApps({ server, loginFile }: PlannedStart, tools: Tools): Promise<Verdict['harms']> {
+export async function findRefusedApps({ server, loginFile }: PlannedStart, tools: Tools): Promise<Verdict> {
   const { apps } = await readLogins(loginFile, tools);
   const given = startLogin(tools.folder)?.password;
   const isMadeUp = Boolean(given) && !apps.some(({ target }) => target.credentials.password === given);
-  const refused: string[] = [];
+  const [refused, untried]: [string[], string[]] = [[], []];
   for (const app of apps.filter(({ consumers }) => consumers.some(({ doubt }) => !doubt))) {
     const { credentials, fact } = app.target;
+    const name = fact.sources[0]?.name ?? fact.name;
     // A password that we can't read may be right, unless this start has made one up.
-    if (credentials.password === null && !hasNoPassword(app) && !isMadeUp) continue;
-    if (!(await takesCredentials(server, credentials, tools))) refused.push(fact.sources[0]?.name ?? fact.name);
+    if (credentials.password === null && !hasNoPassword(app) && !isMadeUp) untried.push(name);
+    else if (!(await takesCredentials(server, credentials, tools))) refused.push(name);
   }
-  if (refused.length === 0) return [];
+  const notes =
+    untried.length === 0 ? [] : [`Not checked: whether ${listed(untried)} can log in. The password isn't in a file.`];
   const summary = `${server} refuses the credentials in ${listed(refused)}. Correct them, or add them to ${loginFile}.`;
-  return [{ key: 'run/new-errors', summary }];
+  return { harms: refused.length === 0 ? [] : [{ key: 'run/new-errors', summary }], notes };
 }

@@ -60,6 +60,13 @@ export const mayStartOpen = (at: EndpointView): boolean =>
   directive(at, 'protected-mode') === 'no' &&
   !bindsLoopbackOnly(directive(at, 'bind'));
 
+/** Only a run looks up the project's password for a typed address. */
+export const mayNeedProjectLogin = (at: EndpointView): boolean => {
+  const { sources = [], password, isLoginUnknown } = at.target.declared ?? {};
+  const isTypedBare = sources[0]?.kind === 'argument' && !password?.set && !isLoginUnknown;
+  return isTypedBare && isDown(at) && mayLackLogin(at) && !isLocked(at);
+};
+
 /** A replica that asks for a password shows that its primary had one. */
 const lockedReplica = (at: EndpointView): string | undefined =>
   at.get('localReplicas')?.replicas.find(({ version }) => version === null)?.subject;

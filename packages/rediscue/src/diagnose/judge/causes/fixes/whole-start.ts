@@ -4,7 +4,7 @@ import { hostOf } from '../live/reach.ts';
 import { isDown } from '../live/server.ts';
 import { waitingReplicas } from '../live/waiting-replicas.ts';
 import { wouldIgnoreSnapshot } from './by-hand.ts';
-import { fileWithoutLog, hiddenStart, mayStartOpen } from './hidden-start.ts';
+import { fileWithoutLog, hiddenStart, mayNeedProjectLogin, mayStartOpen } from './hidden-start.ts';
 import { runnerOf } from './runners/index.ts';
 import { start } from './start.ts';
 import { type Action, diagnoseTarget, type Step } from './steps.ts';
@@ -38,7 +38,7 @@ export function withWholeStart(at: EndpointView, action: Action): Action {
     };
   const hidden = hiddenStart(at);
   const endangersReplica = action.losesData && isDown(at) && at.get('localReplicas') && waitingReplicas(at).length > 0;
-  const isPlain = hidden === null && !mayStartOpen(at);
+  const isPlain = hidden === null && !mayStartOpen(at) && !mayNeedProjectLogin(at);
   if (isPlain && !endangersReplica && !wouldIgnoreSnapshot(at) && !isHalfChecked(at)) {
     const hasRun = runnerOf(at).kind === 'process' && at.get('log') !== undefined;
     return hasRun && action.runbook === 'restart-redis'

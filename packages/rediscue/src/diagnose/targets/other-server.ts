@@ -4,9 +4,9 @@ import type { ProjectModel } from '../sources/files/project/index.ts';
 import { ProbeContext } from '../sources/probes/context.ts';
 import { endpointsOf } from '../sources/probes/open-server.ts';
 import { guessedPart } from '../sources/probes/wire/entitled.ts';
-import type { TargetRequest } from '../targets/request.ts';
-import { declaredServerOf } from '../targets/routes/declared-server.ts';
-import { isOthers } from '../targets/routes/route.ts';
+import type { TargetRequest } from './request.ts';
+import { declaredServerOf } from './routes/declared-server.ts';
+import { isOthers } from './routes/route.ts';
 
 /**
  * Why the server at a target's address is not the one that is meant, as a clause; null if nothing says so. For commands
