@@ -29,10 +29,11 @@ const placeholders: Readonly<Record<string, string>> = { subject: 'X', value: 'N
 
 function row(rule: AlertRule): string {
   const sentence = text(rule.says.replace(/\{(\w+)\}/g, (_, name: string) => placeholders[name] ?? name.toUpperCase()));
+  const cause = rule.cause === null ? '' : `[${rule.cause}](causes/${rule.cause}.md)`;
   const fires = rule.levels.map((level) => when(rule, level)).join('; ');
   return (
     `| \`${alertName(rule)}\`<br>${sentence} | ${fires} | ` +
-    `${[...new Set(rule.levels.map(({ wake }) => wake))].join(', ')} | [${rule.cause}](causes/${rule.cause}.md) |`
+    `${[...new Set(rule.levels.map(({ wake }) => wake))].join(', ')} | ${cause} |`
   );
 }
 

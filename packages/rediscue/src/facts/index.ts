@@ -230,7 +230,6 @@ export type { ConfigFileFact, DataFact, LogFact, OwnStackFact, ProcessFact } fro
 export type { PlaceFact, PlaceLook } from './hosting/place.ts';
 export type { BackupsFact, OtherStoresFact } from './own/backups.ts';
 export type { DeclaredNetwork } from './project/cloud-objects.ts';
-export type { ScrapeTarget } from './project/monitoring-objects.ts';
 export type { DeclaredObject, ObjectKind, ObjectOf } from './project/objects.ts';
 export type { ConsumerFact, ProgramFact } from './project/project.ts';
 export type { VariableOrigin } from './project/variable-origin.ts';

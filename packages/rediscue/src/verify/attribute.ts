@@ -3,7 +3,7 @@ import type { RootCause } from '../diagnose/report/contract.ts';
 import type { VerifyCheck } from './check.ts';
 
 /** Causes that say nothing about whether the app can use Redis: `rediscue audit` and `diagnose` report them. */
-export const unrelated: readonly string[] = ['backup/*', 'delivery/*', 'host/*', 'queue/*', 'security/*', 'timeout/*'];
+export const unrelated: readonly string[] = ['backup/*', 'host/*', 'queue/*', 'security/*', 'timeout/*'];
 
 /**
  * The check that a root cause belongs to: the one that names its code, or else the one that names its family. Null for

@@ -77,9 +77,9 @@ test('a server that is cut off fails at the check that its cause belongs to', as
 test('what a check has measured is its own failure, whatever fails later', async () => {
   const checks = [
     check('latency', 'network', failing(new CheckFailed('too slow'))),
-    check('alert', 'observability', { causes: ['monitoring/*'] }),
+    check('alert', 'observability', { causes: ['app/metrics-missing'] }),
   ];
-  expect(await outcomes(checks, subject('monitoring/no-receiver'))).toEqual([
+  expect(await outcomes(checks, subject('app/metrics-missing'))).toEqual([
     'latency failed',
     'alert not-reached latency',
   ]);

@@ -1,5 +1,5 @@
 // Version 0.1.0 wrote these files: `diagnose --save-facts` on servers that were broken, and `audit --write-baseline` in
-// `projects/`; in `keyed-baselines/`, it had begun to write keys.
+// `projects/`; in `keyed-baselines/`, it had begun to write keys. Those of `platform` also name causes that are gone.
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -41,7 +41,7 @@ describe('a baseline accepts what it accepted', () => {
       cpSync(join(here, 'projects', name), folder, { recursive: true });
       const baseline = join(here, kind, `${name}.json`);
       const { findings, open } = await openFindings(baseline);
-      expect(findings.length).toBeGreaterThan(4);
+      expect(findings.length).toBeGreaterThan(2);
       expect(open).toEqual([]);
 
       for (const file of readdirSync(folder, { recursive: true, encoding: 'utf8' }))

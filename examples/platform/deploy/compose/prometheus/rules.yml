@@ -114,8 +114,7 @@ groups:
           wake: ticket
         annotations:
           summary: "No data from {{ $labels.instance }}: if something breaks there, no alert says so."
-          cause: monitoring/target-missing
-          next: rediscue diagnose, or rediscue explain monitoring/target-missing
+          next: rediscue diagnose
       - alert: RedisAlertsNotDelivered
         expr: sum by (job, group, host, instance, integration) (increase(alertmanager_notifications_failed_total[10m])) > 0
         for: 5m
@@ -125,8 +124,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} couldn't deliver {{ $value | humanize }} alerts by {{ $labels.integration }} in ten minutes."
           limit: above 0
-          cause: monitoring/no-receiver
-          next: rediscue diagnose, or rediscue explain monitoring/no-receiver
+          next: rediscue diagnose
   - name: redis-persistence
     interval: 5s
     rules:

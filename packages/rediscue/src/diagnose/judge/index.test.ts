@@ -188,7 +188,7 @@ describe('same facts, same verdict', () => {
 });
 
 test('within one severity, what is happening now comes before standing advice', () => {
-  const codes = ['delivery/no-rollback', 'security/end-of-life', 'memory/no-limit', 'backup/stale'] as const;
+  const codes = ['security/default-credentials', 'security/end-of-life', 'memory/no-limit', 'backup/stale'] as const;
   expect(verdict({}, ...codes.map((code) => always(code, 'warning'))).roots).toEqual(
     codes.toReversed().map((code) => `${code} warning`),
   );

@@ -4,20 +4,14 @@ import type { Report, RootCause } from './contract.ts';
 import { renderers } from './index.ts';
 import { plain } from './options.ts';
 
-const workflow = `on: push
-jobs:
-  image:
-    runs-on: ubuntu-latest
-    steps:
-      - uses: docker/login-action@v3
-        with:
-          password: \${{ secrets.REGISTRY_TOKEN }}
-`;
+const grafana =
+  '  grafana:\n    image: grafana/grafana:12.0.0\n    ports: ["127.0.0.1:3000:3000"]\n' +
+  '    environment: [GF_SECURITY_ADMIN_PASSWORD=admin]\n';
 const audited = () =>
   auditOf({
-    '.github/workflows/image.yml': workflow,
     'compose.yaml':
-      'services:\n  web:\n    image: shop:1\n    depends_on: [redis]\n' +
+      `services:\n${grafana}` +
+      '  web:\n    image: shop:1\n    depends_on: [redis]\n' +
       '    environment: [NODE_ENV=production, REDIS_URL=redis://redis:6379]\n' +
       '  redis:\n    image: redis:5.0.7\n    volumes: [data:/data]\nvolumes:\n  data:\n',
   });
@@ -38,22 +32,22 @@ test('other checks come last, and take one line of the text together with good p
   const report = await audited();
   const codes = report.rootCauses.map(({ code }) => code);
   expect(codes).toContain('container/no-health-check');
-  expect(codes.at(-1)).toBe('delivery/unpinned-action');
+  expect(codes.at(-1)).toBe('security/default-credentials');
   const text = renderers.text(report, plain);
   expect(text).toContain('Redis 5.0');
   expect(text).toMatch(/\n {2}Not shown: \d tips on good practice, 1 warning that isn't about Redis itself\.\n/);
-  expect(text).not.toMatch(/login-action|health check/);
+  expect(text).not.toMatch(/grafana|health check/);
 });
 
 test('-v, JSON and SARIF keep them', async () => {
   const report = await audited();
   for (const render of [renderers.text, renderers.json, renderers.sarif])
-    expect(render(report, { ...plain, verbose: true })).toContain('login-action');
+    expect(render(report, { ...plain, verbose: true })).toContain('grafana');
 });
 
 test('what fails the run is not folded', async () => {
-  const report = await auditOf({ '.env': 'REDIS_URL=redis://localhost\n', '.github/workflows/image.yml': workflow });
-  expect(renderers.text(report, { ...plain, failsOnWarnings: true })).toContain('login-action');
+  const report = await auditOf({ 'compose.yaml': `services:\n${grafana}  redis:\n    image: redis:8.2.13\n` });
+  expect(renderers.text(report, { ...plain, failsOnWarnings: true })).toContain('grafana');
 });
 
 test('a warning about what happens now stands above serious advice', async () => {

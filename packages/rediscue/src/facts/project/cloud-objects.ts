@@ -139,25 +139,9 @@ export const cloudObjects = [
   }),
   objectOf('terraform-provider', {
     name: z.string(),
-    /** Folder of the module. */
-    folder: z.string(),
-    /** `upstash/upstash`; null: not declared, so that Terraform takes `hashicorp/<name>`. */
-    source: z.string().nullable(),
     /** Constraint as written. */
     version: z.string().nullable(),
     /** Exact version of a lock file beside or above. */
     locked: z.string().nullable(),
-    complete: z.boolean(),
-    /** A resource of Redis or Valkey needs it. */
-    isForRedis: z.boolean().default(false),
-  }),
-  /** A managed Redis as it is written, to be compared with what its provider takes. */
-  objectOf('terraform-resource', {
-    type: z.string(),
-    folder: z.string(),
-    /** Name of its `terraform-provider`. */
-    provider: z.string(),
-    attributes: z.array(Attribute),
-    blocks: z.array(Attribute.extend({ attributes: z.array(Attribute) })),
   }),
 ] as const;

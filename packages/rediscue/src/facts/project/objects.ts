@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { BadValue, FilePlace, SecretShape, UnknownWord } from '../shared.ts';
 import { cloudObjects } from './cloud-objects.ts';
-import { monitoringObjects } from './monitoring-objects.ts';
 import { objectOf } from './object-of.ts';
 import { pipelineObjects } from './pipeline-objects.ts';
 
@@ -20,7 +19,6 @@ const RefusedLines = z.array(
 /** Objects that files declare, other than programs and targets. Each kind has only the fields that causes use. */
 const DeclaredObject = z.discriminatedUnion('kind', [
   ...cloudObjects,
-  ...monitoringObjects,
   ...pipelineObjects,
 
   objectOf('redis-conf', {
@@ -30,6 +28,12 @@ const DeclaredObject = z.discriminatedUnion('kind', [
     problems: RefusedLines,
     /** References such as `${REDIS_PASSWORD}`, as they are written. */
     variables: z.array(z.object({ place: FilePlace, directive: z.string(), text: z.string() })),
+  }),
+  objectOf('grafana-datasource', {
+    /** Where it has its address, the variable that gives it, and whether TLS is on. Saved facts have other plugins. */
+    redis: z
+      .object({ place: FilePlace, variable: z.string().nullable(), hasTls: z.boolean(), settings: FilePlace })
+      .optional(),
   }),
   objectOf('acl-file', { problems: RefusedLines.default([]) }),
   /** A file that its own program refuses. */

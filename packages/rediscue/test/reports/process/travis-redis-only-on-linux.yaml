@@ -5,7 +5,7 @@ story: >-
 command: audit
 environment: {}
 right:
-  codes: [process/not-running, network/nothing-listening, delivery/step-without-effect]
+  codes: [process/not-running, network/nothing-listening]
   where: [.travis.yml:4, .travis.yml:5, .travis.yml:8, .travis.yml:9, .travis.yml:13, .travis.yml:16]
 files:
   .travis.yml: |

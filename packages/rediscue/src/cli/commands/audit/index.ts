@@ -6,7 +6,7 @@ export default defineCommand({
   what: "Find mistakes in your project's files that break its connection to Redis.",
   details: [
     'Reads env files, compose files, Dockerfiles, Kubernetes manifests, Terraform, pipelines, systemd units, ' +
-      'server and monitoring configuration, and defaults in source code. Nothing is contacted.',
+      'server configuration, and defaults in source code. Nothing is contacted.',
     "It exits with 3 if it can't read a file. To leave one out, list it in `audit.ignore` of rediscue.yaml.",
     'To accept a finding, write `rediscue-ignore CODE: REASON` in a comment on its line or the line above. The ' +
       'reason is required. --baseline accepts all findings that a file lists.',

@@ -871,27 +871,6 @@ const rows = {
   },
   'backup/archive-late': { severity: 'warning', urgency: 'now', effect: 'other' },
   'backup/damaged': { severity: 'error', urgency: 'now', effect: 'other', failsProbe: false },
-
-  'monitoring/target-missing': {
-    severity: 'warning',
-    urgency: 'not-about-redis',
-    effect: 'other',
-    usualStep: { text: 'Check that it is running, and that the machine of `rediscue watch` can reach it' },
-  },
-  'monitoring/no-receiver': {
-    severity: 'warning',
-    urgency: 'not-about-redis',
-    effect: 'other',
-    usualStep: { text: "Read why in Alertmanager's log, and check the URL and key of that receiver" },
-  },
-  'monitoring/rules-not-loaded': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-  'monitoring/rule-inverted': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-  'monitoring/dashboard-invalid': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-
-  'delivery/step-without-effect': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-  'delivery/no-rollback': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-  'delivery/unpinned-action': { severity: 'warning', urgency: 'not-about-redis', effect: 'other' },
-  'delivery/unknown-attribute': { severity: 'error', urgency: 'not-about-redis', effect: 'other', failsProbe: false },
 } satisfies Record<`${string}/${string}`, CauseRow>;
 
 export type CauseCode = keyof typeof rows;

@@ -31,8 +31,6 @@ export const families: Readonly<Record<Family, FamilyTraits>> = {
   app: { isProvable: false, isAboutUse: true },
   security: { isProvable: true },
   backup: { isProvable: false },
-  delivery: { isProvable: false },
-  monitoring: { isProvable: false },
 };
 
 export const familyOf = (code: CauseCode): Family => code.slice(0, code.indexOf('/')) as Family;

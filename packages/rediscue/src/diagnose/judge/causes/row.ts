@@ -7,7 +7,7 @@ export type Urgency =
   | 'standing-risk'
   /** Worth doing, but nothing is wrong with Redis if it isn't done. */
   | 'good-practice'
-  /** Pipelines, dashboards, and the passwords of other services. */
+  /** The passwords of other services. */
   | 'not-about-redis';
 
 /** What a cause does to the app. The first three explain a failing endpoint or an error in the app's log. */

@@ -7,16 +7,7 @@ import { isSwitchedOff } from '../links/contact.ts';
 import { wasLookedAt } from '../unusable.ts';
 
 /** Things other than programs and targets that say something of a Redis, and that causes judge. */
-const aboutRedis = [
-  'redis-conf',
-  'managed-redis',
-  'off-switch',
-  'deployed-template',
-  'prometheus-config',
-  'prometheus-rules',
-  'alertmanager-config',
-  'grafana-dashboard',
-] as const;
+const aboutRedis = ['redis-conf', 'managed-redis', 'off-switch', 'deployed-template'] as const;
 
 /** Something was there to be judged. Where nothing was, that no fault was found means nothing. */
 export function isJudged(project: ProjectView): boolean {

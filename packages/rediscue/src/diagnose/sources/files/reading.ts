@@ -90,7 +90,7 @@ export interface Declarations {
   uses?: Use[];
   /** Names that are used and declared nowhere. */
   dangling?: DanglingReference[];
-  /** Services, secrets, pipelines, scrape targets, … : things that only some causes look at. They hold no secrets. */
+  /** Services, secrets, jobs of pipelines, … : things that only some causes look at. They hold no secrets. */
   objects?: DeclaredObject[];
   /** Profiles of Spring's applications. */
   profiles?: Profile[];

@@ -90,13 +90,6 @@ test.each([{}, { tls: true, deploy: { applications: ['shop.internal:9464'] } }, 
     );
     const project = projectFolder(world, Object.fromEntries(all.map(({ path, text }) => [path, text])));
     expect((await audit(project, {})).report.findings).toEqual([]);
-    // The audit only sees these files. Without the exporter, a target doesn't exist.
-    const broken = projectFolder(
-      world,
-      Object.fromEntries(all.map(({ path, text }) => [path, text.replace('  redis-exporter:\n', '  exporter:\n')])),
-      'broken',
-    );
-    expect((await audit(broken, {})).report.findings.map(({ code }) => code)).toContain('monitoring/target-missing');
   },
 );
 

@@ -64,7 +64,7 @@ test('ids and names are unique, and every alert says how urgent it is and what t
   expect(alerts.length).toBe(all.flatMap(({ levels }) => levels).length);
   for (const { labels, annotations } of alerts) {
     expect(['page', 'ticket', 'log']).toContain(labels.wake);
-    expect(annotations.next).toContain(annotations.cause);
+    expect(annotations.next).toContain(annotations.cause ?? 'rediscue diagnose');
     expect(annotations.summary).not.toMatch(/\{(subject|value)\}/);
   }
 });

@@ -88,8 +88,8 @@ function alertsOf(rule: AlertRule): Record<string, unknown>[] {
         return `{{ $labels.${name === 'subject' ? subjectLabel[rule.about] : name} }}`;
       }),
       limit: rule.unit === 'state' ? undefined : limitText(rule, level),
-      cause: rule.cause,
-      next: `rediscue diagnose, or rediscue explain ${rule.cause}`,
+      cause: rule.cause ?? undefined,
+      next: rule.cause === null ? 'rediscue diagnose' : `rediscue diagnose, or rediscue explain ${rule.cause}`,
     },
   }));
 }

@@ -12,7 +12,7 @@ export default defineCheck({
   category: 'observability',
   level: 'gate',
   what: 'An alert reaches a person.',
-  causes: ['monitoring/*'],
+  causes: [],
   disturbs: () => 'Sends a test alert to whoever is on call.',
   run: async (subject) => {
     const [redis] = subject.redis;

@@ -20,7 +20,7 @@ export default defineCheck({
   category: 'observability',
   level: 'gate',
   what: "The servers' metrics arrive in Prometheus.",
-  causes: ['monitoring/target-missing', 'monitoring/dashboard-invalid', 'app/metrics-missing'],
+  causes: ['app/metrics-missing'],
   run: (subject) => {
     const { prometheus } = subject.settings;
     if (prometheus === undefined)

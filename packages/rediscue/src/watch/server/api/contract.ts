@@ -230,7 +230,7 @@ const AlertRule = z.object({
     .meta({ description: 'One sentence; `{subject}`, `{value}` and labels such as `{http_route}` are filled in.' }),
   unit: z.enum(['share', 'seconds', 'count', 'state']),
   bad: z.enum(['above', 'below']).meta({ description: 'Which side of the limit is bad.' }),
-  cause: z.string(),
+  cause: z.string().nullable().meta({ description: 'Null if the rule is about the monitoring itself.' }),
   levels: z.array(Level).meta({ description: 'The mildest first.' }),
 });
 export const AlertRules = z.object({ schema, rules: z.array(AlertRule) });

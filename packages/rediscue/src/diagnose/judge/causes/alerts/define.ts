@@ -89,8 +89,11 @@ export interface AlertRule {
   says: string;
   /** What to check first, while no diagnosis has named the cause. `text` is filled in as well. */
   next?: { text: string } | { command: string };
-  /** The cause that `rediscue explain` has a page for, and that `rediscue diagnose` checks first. */
-  cause: CauseCode;
+  /**
+   * The cause that `rediscue explain` has a page for, and that `rediscue diagnose` checks first. Null if the rule is
+   * about the monitoring itself.
+   */
+  cause: CauseCode | null;
   /** The tests of the rule: every level fires for a bad one, none for a good one. */
   examples: { bad: readonly [Example, ...Example[]]; good: readonly [Example, ...Example[]] };
 }

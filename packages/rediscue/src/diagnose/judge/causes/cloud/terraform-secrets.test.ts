@@ -3,7 +3,7 @@ import { foundInFiles } from '../../found-in-files.fixture.ts';
 
 /** What Terraform's files show. */
 const found = (texts: string | Record<string, string>) =>
-  foundInFiles(typeof texts === 'string' ? { 'main.tf': texts } : texts, /^cloud\/|^delivery\/unknown-attribute$/);
+  foundInFiles(typeof texts === 'string' ? { 'main.tf': texts } : texts, /^cloud\//);
 
 describe('secrets', () => {
   const version = (value: string, lines = '') =>

@@ -3,7 +3,7 @@ import { foundInFiles } from '../../found-in-files.fixture.ts';
 
 /** What Terraform's files show. */
 const found = (texts: string | Record<string, string>) =>
-  foundInFiles(typeof texts === 'string' ? { 'main.tf': texts } : texts, /^cloud\/|^delivery\/unknown-attribute$/);
+  foundInFiles(typeof texts === 'string' ? { 'main.tf': texts } : texts, /^cloud\//);
 
 const provider = 'provider "google" {\n  region = "us-central1"\n}\n';
 const redis = (lines = '') => `resource "google_redis_instance" "cache" {\n  memory_size_gb = 1\n${lines}}\n`;

@@ -106,10 +106,6 @@ import { examples as containerRunsAsRoot } from '../container/runs-as-root.examp
 import { examples as containerSelinuxLabel } from '../container/selinux-label.examples.ts';
 import { examples as containerStopSignalLost } from '../container/stop-signal-lost.examples.ts';
 import { examples as containerUnhealthy } from '../container/unhealthy.examples.ts';
-import { examples as deliveryNoRollback } from '../delivery/no-rollback.examples.ts';
-import { examples as deliveryStepWithoutEffect } from '../delivery/step-without-effect.examples.ts';
-import { examples as deliveryUnknownAttribute } from '../delivery/unknown-attribute.examples.ts';
-import { examples as deliveryUnpinnedAction } from '../delivery/unpinned-action.examples.ts';
 import { examples as harmOngoing } from '../harm/ongoing.examples.ts';
 import { examples as hostKernelSetting } from '../host/kernel-setting.examples.ts';
 import { examples as latencyBigKeyExpires } from '../latency/big-key-expires.examples.ts';
@@ -138,11 +134,6 @@ import { examples as memoryRepeatedFlush } from '../memory/repeated-flush.exampl
 import { examples as memoryScriptCache } from '../memory/script-cache.examples.ts';
 import { examples as memorySwapped } from '../memory/swapped.examples.ts';
 import { examples as memoryUnreadCache } from '../memory/unread-cache.examples.ts';
-import { examples as monitoringDashboardInvalid } from '../monitoring/dashboard-invalid.examples.ts';
-import { examples as monitoringNoReceiver } from '../monitoring/no-receiver.examples.ts';
-import { examples as monitoringRuleInverted } from '../monitoring/rule-inverted.examples.ts';
-import { examples as monitoringRulesNotLoaded } from '../monitoring/rules-not-loaded.examples.ts';
-import { examples as monitoringTargetMissing } from '../monitoring/target-missing.examples.ts';
 import { examples as networkBoundToLoopback } from '../network/bound-to-loopback.examples.ts';
 import { examples as networkConnectionChurn } from '../network/connection-churn.examples.ts';
 import { examples as networkConnectionLeak } from '../network/connection-leak.examples.ts';
@@ -525,15 +516,6 @@ const byCode: Readonly<Record<string, Examples>> = {
   'backup/unverified': backupUnverified,
   'backup/archive-late': backupArchiveLate,
   'backup/damaged': backupDamaged,
-  'monitoring/target-missing': monitoringTargetMissing,
-  'monitoring/no-receiver': monitoringNoReceiver,
-  'monitoring/rules-not-loaded': monitoringRulesNotLoaded,
-  'monitoring/rule-inverted': monitoringRuleInverted,
-  'monitoring/dashboard-invalid': monitoringDashboardInvalid,
-  'delivery/step-without-effect': deliveryStepWithoutEffect,
-  'delivery/no-rollback': deliveryNoRollback,
-  'delivery/unpinned-action': deliveryUnpinnedAction,
-  'delivery/unknown-attribute': deliveryUnknownAttribute,
 };
 
 /** The built program has only what `explain` shows of them: see scripts/build/examples.mjs. */

@@ -106,10 +106,6 @@ import containerRunsAsRoot from '../container/runs-as-root.ts';
 import containerSelinuxLabel from '../container/selinux-label.ts';
 import containerStopSignalLost from '../container/stop-signal-lost.ts';
 import containerUnhealthy from '../container/unhealthy.ts';
-import deliveryNoRollback from '../delivery/no-rollback.ts';
-import deliveryStepWithoutEffect from '../delivery/step-without-effect.ts';
-import deliveryUnknownAttribute from '../delivery/unknown-attribute.ts';
-import deliveryUnpinnedAction from '../delivery/unpinned-action.ts';
 import harmOngoing from '../harm/ongoing.ts';
 import hostKernelSetting from '../host/kernel-setting.ts';
 import latencyBigKeyExpires from '../latency/big-key-expires.ts';
@@ -138,11 +134,6 @@ import memoryRepeatedFlush from '../memory/repeated-flush.ts';
 import memoryScriptCache from '../memory/script-cache.ts';
 import memorySwapped from '../memory/swapped.ts';
 import memoryUnreadCache from '../memory/unread-cache.ts';
-import monitoringDashboardInvalid from '../monitoring/dashboard-invalid.ts';
-import monitoringNoReceiver from '../monitoring/no-receiver.ts';
-import monitoringRuleInverted from '../monitoring/rule-inverted.ts';
-import monitoringRulesNotLoaded from '../monitoring/rules-not-loaded.ts';
-import monitoringTargetMissing from '../monitoring/target-missing.ts';
 import networkBoundToLoopback from '../network/bound-to-loopback.ts';
 import networkConnectionChurn from '../network/connection-churn.ts';
 import networkConnectionLeak from '../network/connection-leak.ts';
@@ -526,13 +517,4 @@ export const causes: readonly Cause[] = [
   backupUnverified as Cause<Scope>,
   backupArchiveLate as Cause<Scope>,
   backupDamaged as Cause<Scope>,
-  monitoringTargetMissing as Cause<Scope>,
-  monitoringNoReceiver as Cause<Scope>,
-  monitoringRulesNotLoaded as Cause<Scope>,
-  monitoringRuleInverted as Cause<Scope>,
-  monitoringDashboardInvalid as Cause<Scope>,
-  deliveryStepWithoutEffect as Cause<Scope>,
-  deliveryNoRollback as Cause<Scope>,
-  deliveryUnpinnedAction as Cause<Scope>,
-  deliveryUnknownAttribute as Cause<Scope>,
 ];

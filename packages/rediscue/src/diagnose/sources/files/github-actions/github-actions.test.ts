@@ -86,29 +86,11 @@ jobs:
 
   test('is reported with its steps', () => {
     expect(objects.find(({ kind }) => kind === 'pipeline-job')?.data).toMatchObject({
-      workflow: 'CI',
-      triggers: ['push', 'pull_request'],
       runsOn: ['ubuntu-latest'],
-      environment: 'staging',
     } satisfies Partial<ObjectOf<'pipeline-job'>['data']>);
     expect(objects.filter(({ kind }) => kind === 'pipeline-step').map(({ data }) => data)).toMatchObject([
-      {
-        uses: {
-          action: 'actions/checkout',
-          ref: 'v4',
-          kind: 'repository',
-          isPinned: false,
-          place: { line: 26, column: 15 },
-        },
-        run: null,
-        commands: null,
-      },
-      {
-        name: 'Unit',
-        uses: null,
-        run: { text: 'npm test', place: { line: 30, column: 14 } },
-        commands: [{ line: 'npm test', name: 'npm', onlyPrints: false }],
-      },
+      { uses: { action: 'actions/checkout', kind: 'repository' }, run: null },
+      { uses: null, run: { text: 'npm test' } },
     ]);
   });
 

@@ -7,6 +7,7 @@ type JobData = ObjectOf<'pipeline-job'>['data'];
 
 /** The settings of a job, without its steps. */
 export interface JobHead extends JobData {
+  name: string | null;
   shell: string | null;
   /** Relative to the project; null if only a run shows it. */
   workingDirectory: string | null;
@@ -16,24 +17,12 @@ export function readHead(file: string, job: string, node: YamlNode, workflow: Ya
   const defaults = [node.get('defaults')?.get('run') ?? null, workflow.get('defaults')?.get('run') ?? null];
   const directory =
     defaults.map((each) => each?.get('working-directory') ?? null).find((each) => each !== null) ?? null;
-  const environment = node.get('environment');
   return {
     file,
-    workflow: rawText(workflow.get('name')),
-    triggers: triggersOf(workflow.get('on')),
     job,
     name: rawText(node.get('name')),
     runsOn: textsIn(node.get('runs-on')?.get('labels') ?? node.get('runs-on')),
-    uses: rawText(node.get('uses')),
-    environment: rawText(environment?.get('name') ?? environment ?? null),
-    if: rawText(node.get('if')),
-    needs: textsIn(node.get('needs')),
     shell: defaults.map((each) => rawText(each?.get('shell') ?? null)).find((each) => each !== null) ?? null,
     workingDirectory: directory === null ? '.' : plainText(directory, context),
   };
-}
-
-function triggersOf(on: YamlNode | null): string[] {
-  const named = textsIn(on);
-  return named.length > 0 ? named : [...(on?.entries().keys() ?? [])];
 }

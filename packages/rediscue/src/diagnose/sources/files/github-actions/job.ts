@@ -4,7 +4,7 @@ import { makeProgram } from '../program.ts';
 import type { DanglingReference, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
 import { isRelevant } from '../shell/index.ts';
 import { type Context, evaluate } from './expression.ts';
-import { type JobHead, readHead } from './job-head.ts';
+import { readHead } from './job-head.ts';
 import { serviceProgram } from './services.ts';
 import { readStep, type Step } from './steps.ts';
 import { rawText, textsIn, variablesIn, withVariables } from './variables.ts';
@@ -97,12 +97,11 @@ export function readJob(
     isTest: [job, head.name ?? '', ...scripts].some(isAboutTests),
     programs: [...jobPrograms(whole, steps, base), ...servers],
     dangling: steps.flatMap(({ dangling }) => dangling),
-    objects: [{ kind: 'pipeline-job', name: job, place, data: dataOf(head) }, ...steps.map(({ object }) => object)],
+    objects: [
+      { kind: 'pipeline-job', name: job, place, data: { file, job, runsOn: head.runsOn } },
+      ...steps.map(({ object }) => object),
+    ],
   };
-}
-
-function dataOf({ shell: _shell, workingDirectory: _directory, ...job }: JobHead) {
-  return job;
 }
 
 /**

@@ -93,12 +93,11 @@ describe('steps', () => {
   });
 
   test.each([
-    ['a/b@v1', false, 'repository', 'v1'],
-    ['a/b/c@0123456789012345678901234567890123456789', true, 'repository', '0123456789012345678901234567890123456789'],
-    ['./local', true, 'local', null],
-    ['docker://alpine:3', false, 'docker', null],
-  ])('%s', (uses, isPinned, kind, ref) => {
-    expect(dataOf(steps(`- uses: ${uses}`).objects.at(-1)).uses).toMatchObject({ isPinned, kind, ref });
+    ['a/b/c@v1', 'a/b/c', 'repository'],
+    ['./local', './local', 'local'],
+    ['docker://alpine:3', 'alpine:3', 'docker'],
+  ])('%s', (uses, action, kind) => {
+    expect(dataOf(steps(`- uses: ${uses}`).objects.at(-1)).uses).toEqual({ action, kind });
   });
 
   test('are shown without secrets', () => {
@@ -115,7 +114,6 @@ describe('steps', () => {
     expect(shown).not.toContain('hunter2');
     expect(shown).toContain('redis-cli -a $PASSWORD ping; login --token ${{ secrets.TOKEN }}');
     expect(shown).toContain('ping > out');
-    expect(dataOf(objects.at(-1)).with).toEqual({ password: '***', token: '${{ secrets.X }}', args: '--password ***' });
   });
 
   test('a shell of another kind sets nothing', () => {

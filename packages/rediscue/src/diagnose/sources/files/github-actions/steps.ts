@@ -1,10 +1,8 @@
 import { join } from 'node:path/posix';
-import { mayBeSecretName } from '../../../../common/secrets/index.ts';
 import type { ObjectOf } from '../../../../facts/index.ts';
 import { missingScripts, type Packages } from '../package-scripts/index.ts';
 import { makeProgram } from '../program.ts';
 import type { DanglingReference, DeclaredObject, Files, Program, Variable, VariableLayer } from '../reading.ts';
-import { commandsOf } from './commands.ts';
 import { type Context, withoutExpressions } from './expression.ts';
 import type { JobHead } from './job-head.ts';
 import { maskScript } from './mask.ts';
@@ -62,21 +60,11 @@ export function readStep(
             place: run.at(at),
           }),
         );
-  const script = run && { text: maskScript(run.text), place: run.place };
   const data: StepData = {
     file: head.file,
     job: head.job,
-    name,
-    uses: uses === null || uses.text === '' ? null : { text: uses.text, ...actionOf(uses.text), place: uses.place },
-    with: Object.fromEntries(
-      [...(node.get('with')?.entries() ?? [])].map(([key, value]) => [
-        key,
-        shownInput(key, value.scalar()?.text ?? ''),
-      ]),
-    ),
-    run: script,
-    commands: script !== null && /^(bash|sh)\b/.test(shell ?? 'sh') ? commandsOf(script.text) : null,
-    if: rawText(node.get('if')),
+    uses: uses === null || uses.text === '' ? null : actionOf(uses.text),
+    run: run && { text: maskScript(run.text) },
   };
   const server = uses === null ? null : serverAction(uses.text, node, group, context);
   return {
@@ -89,22 +77,12 @@ export function readStep(
   };
 }
 
-/** Parts of `owner/repository/path@ref`. A whole commit hash or an image's digest cannot be moved by others. */
-function actionOf(text: string): Pick<NonNullable<StepData['uses']>, 'action' | 'ref' | 'kind' | 'isPinned'> {
-  if (/^\.{1,2}\//.test(text)) return { action: text, ref: null, kind: 'local', isPinned: true };
-  if (text.startsWith('docker://'))
-    return {
-      action: text.slice(9).replace(/@.*$/, ''),
-      ref: text.split('@')[1] ?? null,
-      kind: 'docker',
-      isPinned: /@sha256:[0-9a-f]{64}$/.test(text),
-    };
-  const [action = '', ref = null] = text.split('@', 2);
-  return { action, ref, kind: 'repository', isPinned: ref !== null && /^[0-9a-f]{40}([0-9a-f]{24})?$/.test(ref) };
+/** The action of `owner/repository/path@ref`, of a folder, or of an image. */
+function actionOf(text: string): NonNullable<StepData['uses']> {
+  if (/^\.{1,2}\//.test(text)) return { action: text, kind: 'local' };
+  const action = text.replace(/^docker:\/\/|@.*$/g, '');
+  return { action, kind: text.startsWith('docker://') ? 'docker' : 'repository' };
 }
-
-const shownInput = (key: string, text: string): string =>
-  mayBeSecretName(key) && text !== '' && !/^\s*\$\{\{[^}]*\}\}\s*$/.test(text) ? '***' : maskScript(text);
 
 /** Actions that start a server on the runner, with the names of their inputs. */
 const serverActions: readonly { action: RegExp; ports: readonly string[]; passwords: readonly string[] }[] = [

@@ -26,7 +26,7 @@ const light: readonly Reader[] = [
  */
 const heavy: readonly { mayRead: RegExp; load: () => Promise<readonly Reader[]> }[] = [
   {
-    mayRead: /\.(ya?ml|properties|rules)$|(^|\/)(?!package|tsconfig|composer)[^/]*\.json$/,
+    mayRead: /\.(ya?ml|properties)$|(^|\/)(?!package|tsconfig|composer)[^/]*\.json$/,
     load: async () => (await import('./yaml-readers.ts')).yamlReaders,
   },
   {

@@ -3,9 +3,9 @@ import { circleciReader } from '../circleci/index.ts';
 import { composeReader } from '../compose/index.ts';
 import { githubActionsReader } from '../github-actions/index.ts';
 import { gitlabCiReader } from '../gitlab-ci/index.ts';
+import { grafanaReader } from '../grafana/index.ts';
 import { helmReader } from '../helm/index.ts';
 import { kubernetesReader } from '../kubernetes/index.ts';
-import { monitoringReader } from '../monitoring/index.ts';
 import type { Reader } from '../reading.ts';
 import { springReader } from '../spring/index.ts';
 import { travisReader } from '../travis/index.ts';
@@ -16,9 +16,9 @@ export const yamlReaders: readonly Reader[] = [
   composeReader,
   githubActionsReader,
   gitlabCiReader,
+  grafanaReader,
   helmReader,
   kubernetesReader,
-  monitoringReader,
   springReader,
   travisReader,
   yamlReader,

@@ -35,10 +35,6 @@ const programs: Readonly<Record<string, readonly Program[]>> = {
   java: [code('Java')],
   javascript: [code('Node.js', /\.[cm]?js$/)],
   json: [{ ...application, format: 'JSON', refuses: ['utf-16'] }],
-  monitoring: [
-    { ...yaml, by: 'Alertmanager', starts: false, files: /alertmanager[^/]*\.ya?ml$/i },
-    { ...yaml, by: 'Prometheus', starts: false },
-  ],
   'package-scripts': [{ by: 'npm', format: 'JSON', starts: true, refuses: ['utf-16'] }],
   php: [code('PHP', /\.php$/i)],
   procfile: [{ by: 'the process manager', format: 'Procfile', starts: true, refuses: ['utf-16'] }],

@@ -71,16 +71,9 @@ describe('objects', () => {
         '"digitalocean_database_cluster" "b" {}\n',
       '.terraform.lock.hcl': 'provider "registry.terraform.io/upstash/upstash" {\n  version = "1.5.3"\n}\n',
     });
-    expect(
-      ofKind(objects, 'terraform-provider').map(({ data: { name, source, version, locked } }) => [
-        name,
-        source,
-        version,
-        locked,
-      ]),
-    ).toEqual([
-      ['upstash', 'upstash/upstash', '~> 1.5', '1.5.3'],
-      ['digitalocean', null, null, null],
+    expect(ofKind(objects, 'terraform-provider').map(({ data }) => data)).toEqual([
+      { name: 'upstash', version: '~> 1.5', locked: '1.5.3' },
+      { name: 'digitalocean', version: null, locked: null },
     ]);
   });
 

@@ -2,7 +2,7 @@ import { mayBeSecretName } from '../../../../common/secrets/index.ts';
 import type { ObjectOf } from '../../../../facts/index.ts';
 import type { DeclaredObject } from '../reading.ts';
 import { accessOf, instancesOf, networkOfEgress, networkOfInstance, withoutKey } from './links.ts';
-import { type ManagedRedis, managedRedisOf, managedRedisTypes, onlyTls } from './managed-redis.ts';
+import { type ManagedRedis, managedRedisOf, onlyTls } from './managed-redis.ts';
 import { outsideNetwork } from './outside-network.ts';
 import { plainAddresses } from './plain-addresses.ts';
 import type { Plan, PlannedResource } from './plan.ts';
@@ -72,7 +72,6 @@ export function objectsOf(plan: Plan): PlannedObjects {
     ...helmServices(plan),
   ];
   const objects = [
-    ...plan.resources.filter(({ type, mode }) => mode === 'managed' && managedRedisTypes.has(type)).map(asWritten),
     ...redis.map(redisObject),
     ...outsideNetwork(redis, plan),
     ...clustersApart(redis, plan),
@@ -82,27 +81,6 @@ export function objectsOf(plan: Plan): PlannedObjects {
     ...services.flatMap((service) => serviceObject(service, redis, secrets, secretValue, plan) ?? []),
   ];
   return { objects, services, secretValue };
-}
-
-/** The names in a resource, without values. */
-function asWritten(resource: PlannedResource): ObjectOf<'terraform-resource'> {
-  const { address, type, folder, place, provider, names, blocks } = resource;
-  return {
-    kind: 'terraform-resource',
-    name: address,
-    place,
-    data: {
-      type,
-      folder,
-      provider: (provider ?? type).split(/[._]/)[0] ?? '',
-      attributes: [...names].map(([name, at]) => ({ name, place: at })),
-      blocks: blocks.map((block) => ({
-        name: block.type,
-        place: block.place,
-        attributes: [...block.attributes].map(([name, value]) => ({ name, place: value.place })),
-      })),
-    },
-  };
 }
 
 function redisObject(redis: ManagedRedis): ObjectOf<'managed-redis'> {

@@ -2,18 +2,14 @@ import { dirname, join } from 'node:path/posix';
 import type { FilePlace, ObjectOf } from '../../../../facts/index.ts';
 import type { Files } from '../reading.ts';
 import { type Expression, parseHcl } from './hcl/index.ts';
-import { managedRedisTypes } from './managed-redis.ts';
 import { type Module, placeAt } from './modules.ts';
 
 /** The providers of each module: those that `required_providers` names, and those that its resources imply. */
 export function providersOf(modules: readonly Module[], files: Files): ObjectOf<'terraform-provider'>[] {
   const locks = new Map<string, Map<string, string>>();
   return modules.flatMap((module) => {
-    const { folder, complete } = module;
+    const { folder } = module;
     const locked = lockOf(folder, files, locks);
-    const ofRedis = new Set(
-      module.resources.filter(({ type }) => managedRedisTypes.has(type) || /redis|valkey/.test(type)).map(familyOf),
-    );
     const object = (
       name: string,
       place: FilePlace,
@@ -23,15 +19,7 @@ export function providersOf(modules: readonly Module[], files: Files): ObjectOf<
       kind: 'terraform-provider',
       name: `${folder}:${name}`,
       place,
-      data: {
-        name,
-        folder,
-        source,
-        version,
-        locked: locked.get(source ?? `hashicorp/${name}`) ?? null,
-        complete,
-        isForRedis: ofRedis.has(name),
-      },
+      data: { name, version, locked: locked.get(source ?? `hashicorp/${name}`) ?? null },
     });
     const named = [...module.required].map(([name, { expression, place }]) =>
       // Before 0.13 only a version stood there.

@@ -105,7 +105,8 @@ export const availability = defineRules([
     ...isZero('up', { where: { job: ownJobs } }),
     levels: [warning(1, 60)],
     says: 'No data from {subject}: if something breaks there, no alert says so.',
-    cause: 'monitoring/target-missing',
+    next: { text: 'Check that it is running, and that the machine of `rediscue watch` can reach it' },
+    cause: null,
     examples: { bad: [{ up: 0 }], good: [{ up: 1 }] },
   },
   {
@@ -115,7 +116,8 @@ export const availability = defineRules([
     unit: 'count',
     levels: [warning(0, minutes(5))],
     says: "{subject} couldn't deliver {value} alerts by {integration} in ten minutes.",
-    cause: 'monitoring/no-receiver',
+    next: { text: "Read why in Alertmanager's log, and check the URL and key of that receiver" },
+    cause: null,
     examples: {
       bad: [
         { 'alertmanager_notifications_failed_total{integration="slack",reason="clientError"}': { perSecond: 0.1 } },

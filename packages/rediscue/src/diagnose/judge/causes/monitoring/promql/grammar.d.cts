@@ -1,1 +1,0 @@
-export function loadParser(): import('@lezer/lr').LRParser;
