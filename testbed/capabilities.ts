@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromiumProgram } from './browser.ts';
 import { canLimitCpu } from './cpu-group.ts';
+import { pathWithHelm } from './helm.ts';
 import { findProgram } from './managed/programs.ts';
 import { asNobody } from './other-user.ts';
 import { postgresqlFolder } from './postgresql.ts';
@@ -10,8 +11,8 @@ import { postgresqlFolder } from './postgresql.ts';
 const works = (command: string, ...args: string[]) =>
   spawnSync(command, args, { stdio: 'ignore', timeout: 120_000 }).status === 0;
 /** For programs that take long to start. */
-const isInstalled = (program: string) =>
-  (process.env.PATH ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
+const isInstalled = (program: string, path = process.env.PATH ?? '') =>
+  path.split(delimiter).some((folder) => existsSync(join(folder, program)));
 const pythonModules = JSON.stringify(['redis', 'hiredis', 'gevent', 'eventlet', 'uvloop']);
 const isRoot = process.getuid?.() === 0;
 
@@ -94,12 +95,12 @@ export const capabilities = {
     has: () =>
       isRoot &&
       existsSync('/usr/sbin/sshd') &&
-      ['zsh', 'busybox'].every(isInstalled) &&
+      ['zsh', 'busybox'].every((program) => isInstalled(program)) &&
       works('unshare', '--mount', '--net', '--pid', '--fork', 'true'),
     how: 'run as root with sshd (Debian: apt-get install openssh-server zsh busybox-static iproute2)',
   },
   lsof: {
-    has: () => ['lsof', 'ps'].every(isInstalled),
+    has: () => ['lsof', 'ps'].every((program) => isInstalled(program)),
     how: 'install lsof and ps (Debian: apt-get install lsof procps)',
   },
   jq: { has: () => works('jq', '--version'), how: 'install jq (Debian: apt-get install jq)' },
@@ -113,6 +114,10 @@ export const capabilities = {
     how: 'install Chromium (Debian: apt-get install chromium-headless-shell)',
   },
   kubectl: { has: () => works('kubectl', 'kustomize', '--help'), how: 'install kubectl 1.27 or later' },
+  helm: {
+    has: () => ['helm', 'kubectl'].every((program) => isInstalled(program, pathWithHelm)),
+    how: 'install Helm and kubectl (conda-forge: kubernetes-helm, kubernetes-client)',
+  },
   monitoring: {
     has: () =>
       [
@@ -123,7 +128,7 @@ export const capabilities = {
         'prometheus-node-exporter',
         'prometheus-blackbox-exporter',
         'prometheus-redis-exporter',
-      ].every(isInstalled),
+      ].every((program) => isInstalled(program)),
     how:
       'install Prometheus (Debian: apt-get install prometheus prometheus-alertmanager prometheus-redis-exporter ' +
       'prometheus-node-exporter prometheus-blackbox-exporter)',
@@ -135,7 +140,7 @@ export const capabilities = {
   containers: {
     has: () =>
       isRoot &&
-      ['podman', 'runc', 'nsenter'].every(isInstalled) &&
+      ['podman', 'runc', 'nsenter'].every((program) => isInstalled(program)) &&
       works('unshare', '--mount', '--net', '--pid', '--fork', 'true'),
     how: 'install podman (Debian: apt-get install podman runc netavark aardvark-dns iptables iproute2), run as root',
   },

@@ -106,18 +106,18 @@ export function installTestPackages() {
   // A machine of CI is thrown away, so dpkg need not wait for the disk after each file.
   const hurried = { ...apt, install: [...apt.install, '-o', 'Dpkg::Options::=--force-unsafe-io'] };
   if (missing.length > 0) install(hurried, missing);
-  installKvrocks();
+  installFromConda(['kvrocks'], ['kvrocks=2.14']);
+  installFromConda(['helm', 'kubectl'], ['kubernetes-helm', 'kubernetes-client']);
 }
 
-/** Debian has no Kvrocks, and conda-forge has. Without it, its tests are skipped and say so. */
-function installKvrocks() {
-  const folder = join(homedir(), '.cache/rediscue-tests/kvrocks');
-  if (onPath('kvrocks') || existsSync(join(folder, 'bin/kvrocks')) || !onPath('micromamba')) return;
-  console.error(`Installing Kvrocks in ${folder}`);
-  if (
-    !run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', 'kvrocks=2.14'], { timeout: 300_000 })
-  )
-    console.error('Kvrocks could not be installed.');
+/** For programs that Debian lacks. They go into a folder with the name of the first one. */
+function installFromConda(programs, packages) {
+  const folder = join(homedir(), '.cache/rediscue-tests', programs[0]);
+  const isThere = (program) => onPath(program) || existsSync(join(folder, 'bin', program));
+  if (programs.every(isThere) || !onPath('micromamba')) return;
+  console.error(`Installing ${programs.join(', ')} in ${folder}`);
+  if (!run('micromamba', ['create', '-y', '-q', '-p', folder, '-c', 'conda-forge', ...packages], { timeout: 300_000 }))
+    console.error(`Can't install ${programs.join(', ')}.`);
 }
 
 /** Installs the packages of the programs that are missing. `wanted` has the package of each program. */

@@ -2,6 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { can, capabilities } from '../../../../testbed/capabilities.ts';
+import { pathWithHelm } from '../../../../testbed/helm.ts';
 import { projectFolder, World } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { runCommand } from '../run.ts';
@@ -23,9 +25,13 @@ function firstOf({ rootCauses }: Report) {
 const paths = globSync('*/*.yaml', { cwd: import.meta.dirname }).toSorted();
 for (const path of paths) {
   const template = Case.parse(parse(readFileSync(join(import.meta.dirname, path), 'utf8')));
+  const isRendered = Object.keys(template.files).some((file) => /(Chart|kustomization)\.yaml$/.test(file));
+  const skip = isRendered && !can('helm') && !process.env.CI;
+  const title = `${path}: ${skip ? capabilities.helm.how : template.story}`;
   // What is open fails until it is right: then this line has to go.
-  test(`${path}: ${template.story}`, { fails: template.open !== undefined }, async () => {
-    const { command, args, environment, files, right } = await withServers(world, template);
+  test(title, { skip, fails: template.open !== undefined }, async () => {
+    const { command, args, environment: own, files, right } = await withServers(world, template);
+    const environment = { PATH: pathWithHelm, ...own };
     const folder = projectFolder(world, files, path.replace('/', '-'));
     const { stdout, stderr } = await runCommand(world, [command, ...args, '--json'], { folder, environment });
     expect(stderr).toBe('');

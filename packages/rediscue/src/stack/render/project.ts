@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { filesIn } from '../../diagnose/sources/files/project/files.ts';
 import type { Files } from '../../diagnose/sources/files/reading.ts';
+import { Renderer } from '../../diagnose/sources/files/renderer.ts';
 import { layout } from '../layout.ts';
 import type { Stack } from '../stack.ts';
 import { readState } from '../state-file.ts';
@@ -26,6 +27,7 @@ export const emptyProject: Project = {
     name: '',
     root: '',
     environment: {},
+    renderer: new Renderer({}),
   }),
   stack: () => null,
 };

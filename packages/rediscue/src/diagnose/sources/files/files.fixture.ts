@@ -1,6 +1,7 @@
 import { basename, dirname, normalize } from 'node:path/posix';
 import { decodeText } from '../../../common/files/text-file.ts';
 import type { Files } from './reading.ts';
+import { Renderer } from './renderer.ts';
 
 /** A project in memory, for tests of readers. A text is saved as UTF-8. */
 export function filesOf(
@@ -31,6 +32,7 @@ export function filesOf(
     name: basename(name),
     root: `/project/${basename(name)}`,
     environment,
+    renderer: new Renderer(environment),
   };
 }
 

@@ -1,6 +1,7 @@
 import type { DeclaredObject, FilePlace } from '../../../facts/index.ts';
 import type { SyntaxName } from './dotenv/syntax.ts';
 import type { Program, Variable } from './program.ts';
+import type { Renderer } from './renderer.ts';
 import type { Use } from './use.ts';
 
 export type * from './program.ts';
@@ -37,6 +38,8 @@ export interface FilledTemplates {
   variant?: string;
   /** Only what leads to a server of the project counts. */
   isGuess?: true;
+  /** Templates that could not be filled in. */
+  problems?: ReadingProblem[];
 }
 
 /** One value of a file of settings, with the names of the tables that it is in. */
@@ -74,6 +77,8 @@ export interface Files {
    * shell's.
    */
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** Runs Helm and kustomize. */
+  readonly renderer: Renderer;
   /** The compose files and env files that a folder's running Redis was started from, by that folder. */
   started?: ReadonlyMap<string, { paths: string[]; envFiles: string[] }>;
   /** The value under these keys in the application's settings files; null if they have none, or disagree. */

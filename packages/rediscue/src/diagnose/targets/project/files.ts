@@ -59,7 +59,7 @@ export async function readProjectFiles(
     withoutTemplates,
   } = await import('./model.ts');
   let until = performance.now() + budgetMs * readingShare;
-  const files = filesIn(project, { environment, stop: () => performance.now() > until });
+  const files = filesIn(project, { environment, stop: (renderingMs) => performance.now() - renderingMs > until });
   const hasCompose = files.paths.some((path) => /compose[^/]*\.ya?ml$/.test(path));
   const { opened, running } =
     (named && { opened: { engines: Promise.resolve(named.engines) }, running: named.running }) ??

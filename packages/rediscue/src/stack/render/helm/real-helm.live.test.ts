@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { homedir, tmpdir } from 'node:os';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { pathWithHelm } from '../../../../../../testbed/helm.ts';
 import { type KubernetesObject, objectsOf } from '../../../../../../testbed/kubernetes/objects.ts';
 import { faultsOf } from '../../../../../../testbed/kubernetes/strict.ts';
 import { deploymentOf } from '../deployment-of.ts';
@@ -11,8 +12,8 @@ import { planFiles } from '../write/plan.ts';
 import { writeFiles } from '../write/write.ts';
 import { helm } from './index.ts';
 
-const ofTestBed = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'rediscue-kubernetes/conda/bin');
-const program = [ofTestBed, ...(process.env.PATH ?? '').split(delimiter)]
+const program = pathWithHelm
+  .split(delimiter)
   .map((each) => join(each, 'helm'))
   .find((each) => existsSync(each));
 

@@ -6,7 +6,7 @@ import type { Files, Reader, ReadingProblem } from '../reading.ts';
 import { chartPasswords } from './chart-password.ts';
 import { type ChartRelease, publisherOf, releaseOf } from './charts.ts';
 import { dependenciesOf, publisherAt } from './dependencies.ts';
-import { renderedCharts } from './fill.ts';
+import { renderCharts } from './fill.ts';
 import { fixedHosts } from './fixed-hosts.ts';
 import { type Install, installsIn, mayInstall } from './installs.ts';
 import { ownSwitches } from './own-switch.ts';
@@ -44,7 +44,7 @@ export const helmReader: Reader = {
     objects.push(...installs.flatMap((install) => ofInstall(install, read)));
     return { objects: [...objects, ...installs.flatMap((install) => releaseObjects(install, files))], problems };
   },
-  fill: renderedCharts,
+  fill: renderCharts,
 };
 
 /** Values of any name that an installation is given, unless they are `read` already, or others may change them. */

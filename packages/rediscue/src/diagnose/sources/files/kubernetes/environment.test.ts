@@ -220,9 +220,6 @@ describe('what is declared nowhere', () => {
     expect(one(uses, { 'k8s/secret.yaml': app }).dangling).toMatchObject([
       { kind: 'secret', name: 'gone', by: 'api', place: { file: 'k8s/api.yaml', line: 13, column: 29 } },
     ]);
-    expect(one(uses, { 'k8s/kustomization.yaml': 'resources: [api.yaml]\n' }).dangling.map(({ kind }) => kind)).toEqual(
-      ['secret', 'config-map'],
-    );
   });
 
   test('is not reported where it is made elsewhere', () => {

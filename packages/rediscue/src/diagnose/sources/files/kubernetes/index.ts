@@ -2,8 +2,8 @@ import { distinctProblems } from '../distinct-problems.ts';
 import type { Declarations, Files, Reader, ReadingProblem } from '../reading.ts';
 import type { ProjectLookup } from './gaps.ts';
 import { HandMade } from './hand-made.ts';
-import { type BuildContext, build, deployed, rootsOf } from './kustomize/build.ts';
 import { type Kustomization, readKustomization } from './kustomize/kustomization.ts';
+import { renderKustomizations } from './kustomize/render.ts';
 import { type Manifest, type ManifestFile, readManifests } from './manifest.ts';
 import { type ManifestSet, manifestSet } from './manifest-set.ts';
 import { folderOf, isDetectable, isExample, isKustomization, rootFolderOf } from './paths.ts';
@@ -11,9 +11,6 @@ import { plainSets } from './plain-sets.ts';
 import { mayHaveLabels } from './reach.ts';
 import { podLabelsOf, readSet } from './read-set.ts';
 import { hasLabels, type Service, serviceOf } from './services.ts';
-
-/** Objects over all kustomizations: overlays multiply their bases. */
-const maxBuilt = 20_000;
 
 /** Manifests of Kubernetes, what kustomize makes of them, and what Helm has rendered. */
 export const kubernetesReader: Reader = { id: 'kubernetes', detect: isDetectable, read };
@@ -34,23 +31,10 @@ function read(paths: readonly string[], files: Files): Declarations {
       return found ? [[file, found]] : [];
     }),
   );
-  const building: BuildContext = {
-    files,
-    problems,
-    kustomizations,
-    manifestsIn,
-    used: new Set(),
-    built: new Map(),
-    left: maxBuilt,
-  };
-  const sets: ManifestSet[] = rootsOf(kustomizations, files).map((root) => {
-    const { manifests, open } = deployed(root, building);
-    return manifestSet({ label: root.folder, kustomize: true, open: open || building.left < 0, manifests });
-  });
-  for (const kustomization of kustomizations.values()) if (!kustomization.isComponent) build(kustomization, building);
+  const { sets, used } = renderKustomizations(kustomizations, manifestsIn, files, problems);
   const kustomized = new Set([...kustomizations.values()].map(({ folder }) => folder));
   // Beside a kustomization, a manifest that it does not name is a patch out of use or a leftover.
-  const isApplied = (path: string) => !building.used.has(path) && !kustomized.has(folderOf(path));
+  const isApplied = (path: string) => !used.has(path) && !kustomized.has(folderOf(path));
   const plain = real.filter((path) => !isKustomization(path)).map((path) => ({ path, file: manifestsIn(path) }));
   const all = new Set<Manifest>(plain.flatMap(({ file }) => file.manifests));
   // A template of a manifest shows that the real one is made from it.

@@ -178,20 +178,8 @@ test('network policies are reported', () => {
 });
 
 describe('pitfalls', () => {
-  test('12: a StatefulSet without its Service and Secret, and a configuration copied again at each start', () => {
-    const lonely = redisSet.split('---')[0] ?? '';
-    const { dangling, programs } = readProject({
-      'k8s/redis.yaml': lonely.replace(
-        'name: exporter',
-        'name: exporter\n        envFrom: [{secretRef: {name: redis-auth}}]',
-      ),
-      'k8s/kustomization.yaml': 'resources: [redis.yaml]\n',
-    });
-    expect(dangling.map(({ kind, name }) => `${kind} ${name}`)).toEqual([
-      'secret redis-auth',
-      'config-map redis-config',
-      'service redis',
-    ]);
+  test('12: a configuration that is copied again at each start', () => {
+    const { programs } = readProject({ 'k8s/redis.yaml': redisSet });
     expect(programs.find(({ name }) => name === 'redis/config')?.command?.value.at(-1)).toBe(
       'cp /config/redis.conf /data/redis.conf',
     );

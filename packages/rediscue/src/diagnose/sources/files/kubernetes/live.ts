@@ -55,6 +55,7 @@ export const withCluster = (files: Files): Files => ({
   name: files.name,
   root: files.root,
   environment: files.environment,
+  renderer: files.renderer,
 });
 
 /**

@@ -15,8 +15,8 @@ export interface Manifest {
   file: string;
   place: FilePlace;
   variant: string | null;
-  /** Names it had before a kustomization changed them: references and patches may still use them. */
-  formerNames: readonly string[];
+  /** Its name in the file, which a kustomization may change. */
+  writtenName: string;
 }
 
 /** The contents of a file. */
@@ -145,7 +145,7 @@ function addTo(found: ManifestFile, root: Node, file: string, { depth }: { depth
     file,
     place: root.place,
     variant: variantOf(file),
-    formerNames: [],
+    writtenName: name,
   });
 }
 

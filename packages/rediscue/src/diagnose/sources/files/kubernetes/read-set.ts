@@ -180,7 +180,7 @@ function serversAlone(
               program: program.name,
               group: program.group,
               variant: program.variant,
-              writtenName: manifest.formerNames[0] ?? name,
+              writtenName: manifest.writtenName,
             },
           })),
   );

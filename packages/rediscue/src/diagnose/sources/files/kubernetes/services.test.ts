@@ -69,10 +69,9 @@ describe('a server that no Service leads to', () => {
   const alone = (files: Record<string, string>) =>
     readProject(files).objects.filter(({ kind }) => kind === 'kubernetes-server-alone');
 
-  test('is reported with the name that kustomize gives it, and its place', () => {
-    const kustomization = 'resources: [redis.yaml]\nnamePrefix: shop-\n';
-    expect(alone({ 'k8s/redis.yaml': server, 'k8s/kustomization.yaml': kustomization })).toMatchObject([
-      { name: 'shop-redis', place: { file: 'k8s/redis.yaml', line: 3 }, data: { writtenName: 'redis' } },
+  test('is reported with its place', () => {
+    expect(alone({ 'k8s/redis.yaml': server })).toMatchObject([
+      { name: 'redis', place: { file: 'k8s/redis.yaml', line: 3 } },
     ]);
   });
 

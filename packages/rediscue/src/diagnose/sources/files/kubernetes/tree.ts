@@ -1,9 +1,6 @@
 import type { FilePlace } from '../../../../facts/index.ts';
 
-/**
- * A parsed document with the places of its values. Never changed: what patches it makes a new tree that shares the
- * rest.
- */
+/** A parsed document with the places of its values. */
 export type Node = Scalar | List | Mapping;
 
 export interface Scalar {
@@ -17,7 +14,7 @@ export interface Scalar {
   place: FilePlace;
 }
 
-export interface List {
+interface List {
   is: 'list';
   items: readonly Node[];
   place: FilePlace;
@@ -88,14 +85,3 @@ export const scalar = (text: string, place: FilePlace): Scalar => ({
   style: 'quoted',
   place,
 });
-
-/** The tree with another node at a path; missing mappings are created. */
-export function withAt(node: Node | undefined, path: readonly string[], value: Node | undefined): Node {
-  const [key, ...rest] = path;
-  const place = node?.place ?? value?.place ?? { file: '' };
-  if (key === undefined) return value ?? node ?? mapping([], place);
-  const entries = new Map(node?.is === 'map' ? node.entries : []);
-  if (rest.length === 0 && value === undefined) entries.delete(key);
-  else entries.set(key, rest.length === 0 && value ? value : withAt(entries.get(key), rest, value));
-  return { is: 'map', entries, place };
-}

@@ -6,6 +6,7 @@ import { withSlashes } from '../../../../common/os/windows.ts';
 import { rememberSecretsIn } from '../../../../common/secrets/known-secrets.ts';
 import { isPassedOver } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
+import { Renderer } from '../renderer.ts';
 import { imageFilesIn } from './build-folder.ts';
 import { isIgnoredBy } from './ignore-file.ts';
 
@@ -21,6 +22,8 @@ const maxFiles = 20_000;
 const maxInFolder = 2000;
 const longLength = 50_000;
 const maxDepth = 24;
+/** For Helm and kustomize together, where reading has a time limit. */
+const hurriedRenderingMs = 5000;
 /** Deployment tools link such files from a folder that all releases share. */
 const settings = /^\.env(?:\.|$)|\.env$|(?:compose|redis|valkey|cable|application).*\.(?:ya?ml|conf|properties)$/;
 /** These are read however late it is. Without them, a password that is set would seem to be missing. */
@@ -37,8 +40,8 @@ export interface FoundFiles extends Files {
 }
 
 interface WalkOptions {
-  /** Looks and reads no further when this says so. */
-  stop?: () => boolean;
+  /** Looks and reads no further when this says so. It gets the time of Helm and kustomize, which has its own limit. */
+  stop?: (renderingMs: number) => boolean;
   environment?: Files['environment'];
 }
 
@@ -46,7 +49,7 @@ interface WalkOptions {
  * The files of a project. Only links to files of the project are followed, which avoids foreign files and cycles.
  * Synchronous: small files from a warm cache cost less than turns of the event loop.
  */
-export function filesIn(folder: string, { stop = () => false, environment = {} }: WalkOptions = {}): FoundFiles {
+export function filesIn(folder: string, { stop, environment = {} }: WalkOptions = {}): FoundFiles {
   const root = realpathSync(folder);
   const paths: string[] = [];
   /** Files that are no links. Neither are their folders, so their paths need not be resolved. */
@@ -58,9 +61,11 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
       leftOut.push({ what, why });
     unread.add(path);
   };
+  const { PATH, HOME } = process.env;
+  const renderer = new Renderer({ PATH, HOME, ...environment }, stop && hurriedRenderingMs);
   let isCutShort = false;
   const isOver = (): boolean => {
-    const isOverNow = stop();
+    const isOverNow = stop?.(renderer.spentMs) ?? false;
     isCutShort ||= isOverNow;
     return isOverNow;
   };
@@ -128,6 +133,7 @@ export function filesIn(folder: string, { stop = () => false, environment = {} }
     name: basename(root),
     root,
     environment,
+    renderer,
     text: (path) => {
       const at = withSlashes(normalize(path));
       if (!isInside(at)) return null;

@@ -43,25 +43,3 @@ test("a template of settings counts where an image gets it, and it leads to the 
   const own = { 'settings.example.toml': '[redis]\naddress = "localhost:6379"\n' };
   expect(await targetsOf({ ...texts, ...dockerfile, ...own })).toEqual([]);
 });
-
-const chart = {
-  'chart/Chart.yaml': 'apiVersion: v2\nname: shop\nversion: 1.0.0\n',
-  'chart/values.yaml': 'cache:\n  internal: true\nexternalUrl: ""\n',
-  'chart/templates/_names.tpl': '{{ define "cache" }}{{ .Release.Name }}-valkey{{ end }}\n',
-  'chart/templates/web.yaml':
-    'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: {{ .Release.Name }}-web\nspec:\n  template:\n    spec:\n' +
-    '      containers:\n        - name: web\n          image: shop/web:4\n          env:\n            - name: VALKEY_URL\n' +
-    '              {{- if .Values.cache.internal }}\n              value: valkey://{{ include "cache" . }}:6379\n' +
-    '              {{- else }}\n              value: {{ .Values.externalUrl | quote }}\n              {{- end }}\n',
-};
-
-test('a chart leads to its own server, or to the one that it is installed with', async () => {
-  expect(await targetsOf(chart)).toEqual(['valkey://shop-valkey:6379 chart/templates/web.yaml:14 null']);
-  const installed = {
-    Makefile: 'up:\n\thelm upgrade --install board ./chart -f live.yaml\n',
-    'live.yaml': 'cache:\n  internal: false\nexternalUrl: redis://10.0.0.5:6380\n',
-  };
-  expect(await targetsOf({ ...chart, ...installed })).toEqual([
-    'redis://10.0.0.5:6380 chart/templates/web.yaml:16 null',
-  ]);
-});

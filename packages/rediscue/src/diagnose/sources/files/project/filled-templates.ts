@@ -5,7 +5,7 @@ import type { DeclaredTarget, ProjectModel } from './declared-target.ts';
 /** Adds what templates declare once they are filled in, with its places in the templates. */
 export function withFilled(
   model: ProjectModel,
-  { placeOf, variant, isGuess }: FilledTemplates,
+  { placeOf, variant, isGuess, problems = [] }: FilledTemplates,
   made: ProjectModel,
 ): ProjectModel {
   const targets = made.targets.filter(({ server }) => !isGuess || server !== null);
@@ -21,7 +21,7 @@ export function withFilled(
     ],
     programs: [...model.programs, ...programs.map((each) => ({ ...each, fact: asWritten(each.fact, placeOf) }))],
     // A template may show where a client's address comes from.
-    problems: model.problems.filter(
+    problems: [...model.problems, ...problems].filter(
       ({ client, place }) =>
         !client || made.problems.some((each) => each.place.file === place.file && each.place.line === place.line),
     ),

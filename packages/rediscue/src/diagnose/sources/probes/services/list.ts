@@ -2,6 +2,7 @@ import { basename } from 'node:path';
 import { argumentsOf, linkOf, processIds, procPath, readProc, statOf, statusOf } from '../../../../common/os/proc.ts';
 import type { FilePlace } from '../../../../facts/index.ts';
 import type { Files, VariableLayer } from '../../files/reading.ts';
+import { Renderer } from '../../files/renderer.ts';
 import { programOf } from '../../files/systemd/program.ts';
 import { readUnits } from '../../files/systemd/units.ts';
 import type { Identity } from '../host/access.ts';
@@ -106,6 +107,7 @@ function unitOf(name: string, local: LocalFiles): Omit<Service, 'name' | 'pids' 
     name: '',
     root: '/',
     environment: {},
+    renderer: new Renderer({}),
     bytes: () => null,
     text: (path) => local.text(local.find(path)).replace(/%[iI]/g, instance || '$&') || null,
     kind: (path) => (local.find(path)?.stats.isFile() ? 'file' : null),

@@ -7,6 +7,7 @@ import { realFolder } from '../../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../../redis/target/index.ts';
 import { type Layer, targetsFromLayers } from '../../files/environment/index.ts';
 import type { Files, VariableLayer } from '../../files/reading.ts';
+import { Renderer } from '../../files/renderer.ts';
 import { readEnvironmentFile } from '../../files/systemd/environment-file.ts';
 import { programOf } from '../../files/systemd/program.ts';
 import { isUnitFile, readUnits, type Unit } from '../../files/systemd/units.ts';
@@ -49,6 +50,7 @@ const machine: Files = {
   name: '',
   root: '/',
   environment: {},
+  renderer: new Renderer({}),
   bytes: () => null,
   text: (path) => (isFile(path) ? readProc(path) : null),
   kind: (path) => (isFile(path) ? 'file' : null),

@@ -2,7 +2,7 @@ import { join, normalize } from 'node:path/posix';
 import type { Files, ReadingProblem } from '../../reading.ts';
 import { yamlRefusal } from '../../refusal/yaml.ts';
 import { variantOf } from '../paths.ts';
-import { at, itemsAt, type Node, textAt, textsAt } from '../tree.ts';
+import { type Node, textAt } from '../tree.ts';
 import { chunksOf, parseChunk } from '../yaml.ts';
 
 /** A `kustomization.yaml`. */
@@ -11,9 +11,6 @@ export interface Kustomization {
   folder: string;
   root: Node;
   isComponent: boolean;
-  /** Files, folders and addresses, as written. */
-  resources: { text: string; node: Node }[];
-  components: { text: string; node: Node }[];
 }
 
 const names = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
@@ -36,19 +33,11 @@ export function readKustomization(file: string, files: Files, problems: ReadingP
   problems.push(...own);
   const apiVersion = textAt(root, 'apiVersion');
   if (root.is !== 'map' || (apiVersion !== null && !apiVersion.startsWith('kustomize.config.k8s.io/'))) return null;
-  const paths = (...fields: string[]) =>
-    fields.flatMap((field) =>
-      itemsAt(root, field).flatMap((node) =>
-        node.is === 'scalar' && node.text !== '' ? [{ text: node.text, node }] : [],
-      ),
-    );
   return {
     file,
     folder: file.split('/').slice(0, -1).join('/') || '.',
     root,
     isComponent: textAt(root, 'kind') === 'Component',
-    resources: paths('resources', 'bases'),
-    components: paths('components'),
   };
 }
 
@@ -65,9 +54,3 @@ export const isRemote = (path: string): boolean =>
   /^[a-z+]+:\/\/|^git@|^(www\.)?(github|gitlab|bitbucket)\.(com|org)[/:]|\?(ref|version)=|\/\/.*\?|\.git(\/|$)/i.test(
     path,
   );
-
-/** Parts that cannot be followed here: what they make is not known. */
-export const isOpen = ({ root }: Kustomization): boolean =>
-  ['helmCharts', 'helmChartInflationGenerator', 'generators', 'transformers'].some(
-    (field) => at(root, field) !== undefined,
-  ) || textsAt(root, 'resources').some(isRemote);

@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { can, capabilities } from '../../../../../../../../testbed/capabilities.ts';
+import { pathWithHelm } from '../../../../../../../../testbed/helm.ts';
 import { deployment, effective, readProject, service } from '../kubernetes.fixture.ts';
+
+const render = (texts: Record<string, string>) => readProject(texts, { PATH: pathWithHelm });
 
 const base = {
   'k8s/base/kustomization.yaml':
@@ -15,7 +19,7 @@ const base = {
   'k8s/base/redis.yaml': `${deployment('redis', ['ports: [{containerPort: 6379}]'])}---\n${service('redis')}`,
 };
 const overlay = (kustomization: string, more: Record<string, string> = {}) => {
-  const reading = readProject({
+  const reading = render({
     ...base,
     'k8s/overlays/staging/kustomization.yaml': `resources: [../../base]\n${kustomization}`,
     ...more,
@@ -24,7 +28,7 @@ const overlay = (kustomization: string, more: Record<string, string> = {}) => {
   return { ...reading, api, env: effective(api) };
 };
 
-describe('an overlay', () => {
+describe.skipIf(!can('helm') && !process.env.CI)(`an overlay (${capabilities.helm.how})`, () => {
   test('is what is deployed, with its name as the variant: the base alone is not', () => {
     const { programs, env, problems } = overlay('namespace: shop\n');
     expect(programs.map(({ name, variant, group }) => [name, variant, group])).toEqual([
@@ -41,7 +45,7 @@ describe('an overlay', () => {
       'configMapGenerator:\n- name: config\n  behavior: merge\n  literals:\n  - REDIS_HOST="redis"\n',
     );
     expect(env).toMatchObject({ REDIS_HOST: 'redis', LOG: 'info' });
-    expect(api?.layers.at(-1)?.variables[0]?.from?.place).toEqual({
+    expect(api?.layers.at(-1)?.variables.find(({ name }) => name === 'REDIS_HOST')?.from?.place).toEqual({
       file: 'k8s/overlays/staging/kustomization.yaml',
       line: 6,
       column: 5,
@@ -70,8 +74,7 @@ describe('an overlay', () => {
     });
     expect(programs).toHaveLength(2);
     expect(problems).toEqual([]);
-    // New variables come before those of the base, so that they cannot refer to them.
-    expect(env).toEqual({ REDIS_HOST: 'your-redis-host', LOG: 'info', PASS: 'new', LATE: '$(PASS)' });
+    expect(env).toEqual({ REDIS_HOST: 'your-redis-host', LOG: 'info', PASS: 'new', LATE: 'new' });
     expect(api?.layers[0]?.variables.find(({ name }) => name === 'PASS')?.place).toMatchObject({
       file: expect.stringContaining('patch.yaml'),
       line: 10,
@@ -82,8 +85,7 @@ describe('an overlay', () => {
     const { env, api, problems } = overlay(
       'patches:\n- target: {kind: Deployment, name: api}\n  patch: |-\n    - op: replace\n      path: ' +
         '/spec/template/spec/containers/0/env/0/value\n      value: json\n    - {op: add, path: ' +
-        '/spec/template/spec/containers/0/env/-, value: {name: NEW, value: "1"}}\n    - {op: remove, path: ' +
-        '/nowhere/at/all}\n',
+        '/spec/template/spec/containers/0/env/-, value: {name: NEW, value: "1"}}\n',
     );
     expect(env).toMatchObject({ PASS: 'json', NEW: '1', URL: 'redis://:json@redis' });
     expect(api?.layers[0]?.variables[0]?.place).toEqual({
@@ -91,7 +93,7 @@ describe('an overlay', () => {
       line: 7,
       column: 14,
     });
-    expect(problems).toMatchObject([{ place: { file: 'k8s/overlays/staging/kustomization.yaml', line: 9 } }]);
+    expect(problems).toEqual([]);
   });
 
   test('renames objects and references to them, and not what is in values', () => {
@@ -118,8 +120,8 @@ describe('an overlay', () => {
     expect(
       overlay(
         'namePrefix: x-\nvars: [{name: REDIS, objref: {kind: Service, name: redis, apiVersion: v1}}]\npatches: ' +
-          '[{target: {name: api}, patch: "[{op: add, path: /spec/template/spec/containers/0/env/-, value: {name: ' +
-          'H, value: $(REDIS)}}]"}]\n',
+          '[{target: {name: api}, patch: "- {op: add, path: /spec/template/spec/containers/0/env/-, value: {name: ' +
+          'H, value: $(REDIS)}}"}]\n',
       ).env.H,
     ).toBe('x-redis');
   });
@@ -127,10 +129,10 @@ describe('an overlay', () => {
   test('Secrets of env files, literals and files; a trailing line end of a file is a part of the value', () => {
     const { objects, env } = overlay(
       'secretGenerator:\n- name: app\n  envs: [app.env]\n  files: [password.txt, other=password.txt]\n- name: ' +
-        'hidden\n  envs: [not-committed.env]\npatches: [{target: {kind: Deployment, name: api}, patch: "[{op: add, ' +
-        'path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: app}}},{op: add, path: ' +
+        'hidden\n  envs: [not-committed.env]\npatches: [{target: {kind: Deployment, name: api}, patch: "- {op: add, ' +
+        'path: /spec/template/spec/containers/0/envFrom/-, value: {secretRef: {name: app}}}\\n- {op: add, path: ' +
         '/spec/template/spec/containers/0/env/-, value: {name: H, valueFrom: {secretKeyRef: {name: hidden, key: ' +
-        'h}}}}]"}]\n',
+        'h}}}}"}]\n',
       {
         'k8s/overlays/staging/app.env': '# c\nA="quoted"\nB=1=2 # no comment\r\n\n',
         'k8s/overlays/staging/password.txt': 'hunter2hunter2\n',
@@ -144,42 +146,78 @@ describe('an overlay', () => {
       H: null,
     });
     expect(objects.find(({ kind, name }) => kind === 'kubernetes-secret' && name === 'app')?.data).toMatchObject({
-      keys: [{}, {}, { name: 'password.txt', trailingNewline: true }, {}],
+      keys: [{}, {}, {}, { name: 'password.txt', trailingNewline: true }],
     });
     expect(JSON.stringify(objects)).not.toContain('hunter2');
   });
 
-  test('with parts elsewhere reports nothing as dangling', () => {
-    const use = { 'k8s/base/api.yaml': deployment('api', ['envFrom: [{secretRef: {name: gone}}]']) };
-    expect(overlay('', use).dangling).toMatchObject([{ kind: 'secret', name: 'gone' }]);
-    expect(overlay('helmCharts: [{name: redis}]\n', use).dangling).toEqual([]);
-    expect(
-      readProject({
-        ...base,
-        ...use,
-        'k8s/base/kustomization.yaml': 'resources: [api.yaml, "https://example.org/x?ref=1"]\n',
-      }).dangling,
-    ).toEqual([]);
-  });
-
-  test('leaves what no kustomization names, and reports what is missing', () => {
-    const { programs, problems } = overlay('resources: [../../base, gone.yaml]\n'.repeat(0), {
-      'k8s/base/old.yaml': deployment('old'),
-    });
-    expect(programs.map(({ name }) => name)).toEqual(['api', 'redis']);
-    expect(problems).toEqual([]);
-    expect(readProject({ 'kustomization.yaml': 'resources: [gone.yaml]\n' }).problems).toMatchObject([
-      { place: { file: 'kustomization.yaml', line: 1, column: 13 } },
+  test('reports what its objects refer to and nothing declares', () => {
+    const uses = ['envFrom: [{secretRef: {name: gone}}, {configMapRef: {name: lost}}]'];
+    expect(overlay('', { 'k8s/base/api.yaml': deployment('api', uses) }).dangling).toMatchObject([
+      { kind: 'secret', name: 'gone', place: { file: 'k8s/base/api.yaml' } },
+      { kind: 'config-map', name: 'lost' },
     ]);
   });
 
-  test('in a ring ends', () => {
-    expect(() =>
-      readProject({
-        'a/kustomization.yaml': 'resources: [../b]',
-        'b/kustomization.yaml': 'resources: [../a]',
-        'c/kustomization.yaml': 'resources: [../a, .]',
-      }),
-    ).not.toThrow();
+  test('keeps the written name and the place of a server that no Service leads to', () => {
+    const server = deployment('redis').replace('example.org/redis', 'redis');
+    const { objects } = overlay('namePrefix: shop-\n', { 'k8s/base/redis.yaml': server });
+    expect(objects.filter(({ kind }) => kind === 'kubernetes-server-alone')).toMatchObject([
+      { name: 'shop-redis', place: { file: 'k8s/base/redis.yaml' }, data: { writtenName: 'redis' } },
+    ]);
   });
+
+  test('gives no line to a value that is not written where it is used', () => {
+    const { api } = overlay(
+      'replacements:\n- source: {kind: Service, name: redis}\n  targets:\n  - select: {kind: Deployment, name: api}\n' +
+        '    fieldPaths: [spec.template.spec.containers.0.env.0.value]\n',
+    );
+    expect(api?.layers[0]?.variables[0]).toEqual({
+      name: 'PASS',
+      value: 'redis',
+      place: { file: 'k8s/overlays/staging/kustomization.yaml' },
+    });
+  });
+
+  test('leaves out what no kustomization names', () => {
+    const { programs, problems } = overlay('', { 'k8s/base/old.yaml': deployment('old') });
+    expect(programs.map(({ name }) => name)).toEqual(['api', 'redis']);
+    expect(problems).toEqual([]);
+  });
+
+  test.each([
+    ['a patch without a target', 'patches: [{patch: "{apiVersion: v1, kind: Pod, metadata: {name: x}}"}]\n'],
+    ['a base that names it', 'components: [../loop]\n'],
+  ])('is not checked if kubectl refuses %s', (_, kustomization) => {
+    const loop = { 'k8s/overlays/loop/kustomization.yaml': 'kind: Component\ncomponents: [../loop]\n' };
+    expect(overlay(kustomization, loop)).toMatchObject({
+      programs: [],
+      problems: [{ why: expect.stringMatching(/^`kubectl` can't render it: \w/) }],
+    });
+  });
+});
+
+// Without a PATH, nothing runs: these reasons come before the search for kubectl.
+test.each([
+  ['resources: [api.yaml]', 'install `kubectl` to render it'],
+  [
+    'resources: ["https://example.invalid/x?ref=1"]',
+    "k8s/base/kustomization.yaml has a remote base, which isn't fetched",
+  ],
+  ['Bases: ["git@example.invalid:x/y"]', 'has a remote base'],
+  ['patches: [{path: "https://example.invalid/p.yaml"}]', 'has a remote file'],
+  ['configMapGenerator: [{name: a, files: ["k=https://example.invalid/f"]}]', 'has a remote file'],
+  ['helmCharts: [{name: redis}]', 'has `helmCharts`'],
+  ['transformers: [api.yaml]', 'has `transformers`'],
+  ['resources: [../../../other]', 'no file or kustomization of the project'],
+  ['resources: [gone.yaml]', 'names `gone.yaml`'],
+])('an overlay whose base has %s is not checked, and counts as no unread file', (text, why) => {
+  const file = 'k8s/overlays/staging/kustomization.yaml';
+  const { programs, problems } = readProject({
+    ...base,
+    'k8s/base/kustomization.yaml': text,
+    [file]: 'resources: [../../base]',
+  });
+  expect(programs).toEqual([]);
+  expect(problems).toEqual([{ place: { file }, why: expect.stringContaining(why) }]);
 });
