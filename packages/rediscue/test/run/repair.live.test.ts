@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { appendFileSync, copyFileSync, readdirSync, readFileSync, rmSync, truncateSync } from 'node:fs';
+import { appendFileSync, copyFileSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { eventually, failsToStart, overwrite, Server, type ServerOptions, World } from '../../../../testbed/index.ts';
@@ -97,6 +97,50 @@ test('a damaged or incomplete append-only file ends where it can be read', async
   rmSync(log);
   expect(await run(server, 'run', 'repair-log', ...accepted, '--yes')).toMatchObject({ status: 0 });
   await server.call('SHUTDOWN', 'NOSAVE').catch(() => undefined);
+});
+
+test.each([
+  ['no', 6431],
+  ['yes', 6432],
+])('a damaged length is no torn command, with aof-load-truncated %s', async (loadsTruncated, port) => {
+  const server = await start(port, { config: { appendonly: 'yes', 'aof-load-truncated': loadsTruncated } });
+  for (let id = 0; id < 50; id += 1) await server.call('SET', `order:${id}`, 'x'.repeat(id === 30 ? 1000 : 4));
+  const log = join(server.folder, 'data/appendonlydir/appendonly.aof.1.incr.aof');
+  const damage = () => overwrite(log, readFileSync(log).indexOf('$1000'), '$9000');
+  // With `yes`, a start would cut the file there.
+  if (loadsTruncated === 'no') await failsToStart(server, damage);
+  else await server.stop('SIGTERM').then(damage);
+  const refused = await run(server, 'run', 'repair-log', '--yes');
+  expect(refused).toMatchObject({ status: 3, stderr: expect.stringContaining('--set accept-data-loss=yes') });
+  expect(refused.stderr).toMatch(/1\.7\s+KiB\s+after\s+the\s+damage/);
+  expect((await run(server, 'diagnose')).stdout).toMatch(/without\s+losing\s+writes.*1\.7\s+KiB\s+after/s);
+  expect(await repairAndUndo(server, 'repair-log')).toBe(30);
+});
+
+test('a torn last command is removed without a question, also if its value has commands', async () => {
+  const server = await start(6433, { config: { appendonly: 'yes', 'aof-load-truncated': 'no' } });
+  await server.call('SET', 'order:1', 'paid');
+  await server.call('SET', 'capture', '*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n'.repeat(20));
+  const log = join(server.folder, 'data/appendonlydir/appendonly.aof.1.incr.aof');
+  await failsToStart(server, () => truncateSync(log, readFileSync(log).length - 100));
+  expect(await run(server, 'run', 'repair-log', '--yes')).toMatchObject({ status: 0 });
+  expect(await server.call('DBSIZE')).toBe(1);
+  await server.call('SHUTDOWN', 'NOSAVE').catch(() => undefined);
+});
+
+test('a log of one file that is cut between two keys of its snapshot has lost the others', async () => {
+  const server = await start(6434, { config: { appendonly: 'yes' } });
+  await server.call('DEBUG', 'POPULATE', '100', 'order');
+  await server.call('SAVE');
+  const data = join(server.folder, 'data');
+  const log = join(data, 'appendonly.aof');
+  await server.stop('SIGTERM');
+  rmSync(join(data, 'appendonlydir'), { recursive: true });
+  renameSync(join(data, 'dump.rdb'), log);
+  // A key begins with its type and the length of its name.
+  truncateSync(log, readFileSync(log).indexOf('order:', 500) - 2);
+  const refused = await run(server, 'run', 'repair-log', '--yes');
+  expect(refused).toMatchObject({ status: 3, stderr: expect.stringMatching(/Only \d+ keys can be read/) });
 });
 
 test('a backup replaces the data of a server, running or not, and undo brings the old data back', async () => {

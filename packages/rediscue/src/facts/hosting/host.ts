@@ -169,6 +169,8 @@ const FileCheck = z.object({
   zeroBytes: z.number().optional(),
   /** A part of a log is cut inside the snapshot that it begins with: no server loads it, even as the last part. */
   isInSnapshot: z.literal(true).optional(),
+  /** Damage in a log that a server takes for a torn end: with aof-load-truncated, it drops all later writes. */
+  looksTorn: z.literal(true).optional(),
 });
 
 /**

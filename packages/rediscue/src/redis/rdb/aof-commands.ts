@@ -39,7 +39,18 @@ const largestCount = 0xffffffff;
 /** Longest annotation line that is taken for one. */
 const maxAnnotationLength = 4096;
 
-const cut = (from: ByteWindow, reason = 'the file ends inside a command') => new Damage('cut', from.size, reason);
+const insideCommand = 'the file ends inside a command';
+const cut = (from: ByteWindow, reason = insideCommand) => new Damage('cut', from.size, reason);
+
+/** An argument is longer than the rest of the file: the file is cut, or that length is damaged. */
+export class LengthBeyondEnd extends Damage {
+  /** The offset at which the argument begins. */
+  readonly valueAt: number;
+  constructor(from: ByteWindow) {
+    super('cut', from.size, insideCommand);
+    this.valueAt = from.offset;
+  }
+}
 
 /** The next byte. At the end of the file, the error is worded for a log. */
 function nextByte(from: ByteWindow): number {
@@ -70,7 +81,7 @@ function readCountLine(from: ByteWindow, mark: number, what: string): number {
 
 function readLength(from: ByteWindow): number {
   const length = readCountLine(from, 0x24, 'the length of an argument');
-  if (length + 2 > from.remaining) throw cut(from);
+  if (length + 2 > from.remaining) throw new LengthBeyondEnd(from);
   // Also for commands that are skipped: damage does not depend on the reader.
   from.checkPiece(length);
   return length;

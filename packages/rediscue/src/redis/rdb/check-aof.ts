@@ -5,6 +5,7 @@ import { liveParts, readManifest } from './aof-manifest.ts';
 import { ByteWalker } from './byte-walker.ts';
 import { compressedFor, newerData, newerFormatOf, openFlags, readInTime, unopened } from './check-rdb.ts';
 import type { CheckOptions, FileCheck } from './damage.ts';
+import { hidesCommands } from './hidden-commands.ts';
 import { walkLog } from './log-walk.ts';
 import { isNewerThanReader, SnapshotReader } from './read-snapshot.ts';
 import { newSnapshot, type Snapshot } from './snapshot-walk.ts';
@@ -172,7 +173,7 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
       return { ...none, state: 'damaged', reason: 'the checksum of its snapshot does not fit' };
     return { ...none, state: 'ok', reason: null, keys: snapshot.keys + commands.commands };
   }
-  const inSnapshot = snapshot.version !== null && snapshot.end === null;
+  const inSnapshot = snapshot.version !== null && snapshot.checksum === 'not-reached';
   if (inSnapshot && error.kind !== 'cut' && isBeyondReader(snapshot))
     return {
       ...unread,
@@ -187,8 +188,19 @@ async function examine(handle: FileHandle, size: number, isLast: boolean, option
       return { ...unread, state: 'not-checked', reason: newerData(error.message) };
   }
   const boundary = inSnapshot ? snapshot.boundary : commands.boundary;
-  const isCut = error.kind === 'cut';
-  const logOffset = isCut ? boundary : commands.start;
+  const endsEarly = error.kind === 'cut';
+  if (endsEarly && !inSnapshot && (await hidesCommands(handle, size, commands, error)))
+    return {
+      state: 'damaged',
+      offset: boundary,
+      lossBytes: size - boundary,
+      looksTorn: true,
+      reason: 'a command or transaction never ends, but whole commands follow it',
+      keys: snapshot.keys + commands.commands,
+    };
+  // With a wrong checksum, the end isn't all that is wrong.
+  const isCut = endsEarly && snapshot.checksum !== 'wrong';
+  const logOffset = endsEarly ? boundary : commands.start;
   const zeroBytes = inSnapshot || isCut ? 0 : await zerosAtEnd(handle, boundary, size);
   return {
     state: isCut ? 'truncated' : 'damaged',

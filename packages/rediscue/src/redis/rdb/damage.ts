@@ -39,6 +39,8 @@ export interface FileCheck {
   zeroBytes?: number;
   /** A part of a log is cut inside the snapshot that it begins with: no server loads it, even as the last part. */
   isInSnapshot?: true;
+  /** Damage in a log that a server takes for a torn end: with aof-load-truncated, it drops all later writes. */
+  looksTorn?: true;
 }
 
 export interface CheckOptions {

@@ -1,7 +1,8 @@
-import { basename, join } from 'node:path';
-import { bytes } from '../../common/text/bytes.ts';
+import { join } from 'node:path';
+import { upperFirst } from '../../common/text/letter-case.ts';
 import { plural } from '../../common/text/plural.ts';
-import { type DamagedLog, examineLog } from '../../data/backup/repair/log.ts';
+import { examineLog } from '../../data/backup/repair/log.ts';
+import { describeLoss, type LogLoss, losesData } from '../../redis/rdb/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { saveData } from '../operations/save-data.ts';
 import { lossUnlessAccepted } from '../plan/data-choice.ts';
@@ -18,8 +19,6 @@ import {
   starting,
   startNote,
 } from './steps/stopped-server.ts';
-
-const allKept = 'Every write in these files is kept.';
 
 export const repairLog = defineRunbook({
   name: 'repair-log',
@@ -64,7 +63,8 @@ export const repairLog = defineRunbook({
             : `nothing in the append-only file of ${at.subject} can be read`,
         instead: 'Restore a backup: rediscue run restore-backup',
       });
-    const { file, kind, keys, commands } = log;
+    // The diagnosis has no say in the loss: its time may have been over before it got as far as the damage.
+    const { file, kind, keys, commands, loss } = log;
     const readable = [
       ...(keys > 0 ? [plural(keys, 'key')] : []),
       ...(commands > 0 || keys === 0 ? [plural(commands, 'command')] : []),
@@ -74,14 +74,7 @@ export const repairLog = defineRunbook({
       container: data.container,
       ...(keys + commands > 0 && { loads: 'log' }),
     });
-    const parts = at.get('data')?.appendOnly?.parts ?? [];
-    const lost = lossText(log, readable);
-    // A command that a crash has cut off was never acknowledged.
-    const isTorn =
-      kind === 'damaged' &&
-      !file.includes('.base.') &&
-      basename(parts.at(-1)?.file ?? '') === basename(file) &&
-      situation.causes.every(({ code }) => code === 'persistence/log-truncated');
+    const lost = lossText(loss, readable);
     return {
       title: `Repair the append-only file of ${at.subject}`,
       operations: [
@@ -96,23 +89,13 @@ export const repairLog = defineRunbook({
         }),
         ...start,
       ],
-      loss: isTorn || lost.startsWith(allKept) ? undefined : lossUnlessAccepted(lost, 'repair-log', given),
+      loss: loss !== null && losesData(loss) ? lossUnlessAccepted(lost, 'repair-log', given) : undefined,
       notes: [lost, ...(await backupNotes(situation)), ...startNote(start, at)],
     };
   },
 });
 
-/**
- * What the repair of this log loses. What zeros at its end have replaced, as after a power cut, is gone already. The
- * diagnosis has no say: its time may have been over before it got as far as the damage.
- */
-export function lossText({ file, kind, lostBytes, zeroBytes }: DamagedLog, readable: string): string {
-  // A file that was cut doesn't show how long it was.
-  if (file.includes('.base.'))
-    return `Only ${readable} can be read. Other keys and later writes can't be used, and are lost.`;
-  if (kind === 'missing') return `${basename(file)} is missing. Its writes and all later ones are lost.`;
-  if (lostBytes === 0) return allKept;
-  if (lostBytes === zeroBytes) return `${allKept} Zeros may have replaced ${bytes(zeroBytes)} of later writes.`;
-  const are = lostBytes === 1 ? 'is' : 'are';
-  return `${bytes(lostBytes)} after the damage ${are} lost: later commands assume data that is missing.`;
+function lossText(loss: LogLoss | null, readable: string): string {
+  if (loss === null) return 'Every write in these files is kept.';
+  return `${loss.kind === 'keys' ? `Only ${readable} can be read. ` : ''}${upperFirst(describeLoss(loss))}.`;
 }

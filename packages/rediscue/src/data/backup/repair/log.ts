@@ -1,12 +1,15 @@
-import { mkdir, open, readdir, readFile, stat } from 'node:fs/promises';
+import { mkdir, readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
+  checkAofFile,
+  type FileCheck,
+  type LogLoss,
   liveParts,
+  lossOfLog,
   type ManifestPart,
   type ReadablePart,
   readablePart,
   readManifest,
-  zerosAtEnd,
 } from '../../../redis/rdb/index.ts';
 import { ownedLike, syncPath } from '../restore/aside.ts';
 import { type DataNames, ownerIn } from '../restore/data-folder.ts';
@@ -24,10 +27,8 @@ export interface DamagedLog {
   before: ManifestPart[] | null;
   keys: number;
   commands: number;
-  /** Bytes behind the damage, with those of later parts. */
-  lostBytes: number;
-  /** Those of them that are zeros in place of later writes, as after a power cut. */
-  zeroBytes: number;
+  /** What a repair loses; null if only the manifest is damaged. */
+  loss: LogLoss | null;
 }
 
 /** Examines the log of a data folder, or of a copy of it. Null if nothing is wrong, or its format is too new. */
@@ -38,52 +39,32 @@ export async function examineLog(folder: string, names: DataNames, signal: Abort
   const one: ManifestPart = { name: names.log, sequence: 1, type: 'incremental' };
   const read = text === null ? { parts: [one], problem: null } : readManifest(text);
   const parts = read.problem === null ? read.parts : await partsIn(logFolder, names.log);
-  const log: DamagedLog = {
-    file: manifest,
-    kind: 'manifest',
-    kept: [],
-    before: text === null ? null : parts,
-    keys: 0,
-    commands: 0,
-    lostBytes: 0,
-    zeroBytes: 0,
-  };
-  let isEnded = false;
-  let isWhole = read.problem === null;
-  const found = (file: string, kind: DamagedLog['kind']) => {
-    if (isWhole) Object.assign(log, { file, kind });
-    isWhole = false;
-  };
-  for (const entry of liveParts({ parts, problem: null })) {
+  const live = liveParts({ parts, problem: null });
+  const kept: DamagedLog['kept'] = [];
+  const checks: FileCheck[] = [];
+  let fault: Pick<DamagedLog, 'file' | 'kind'> | null = read.problem && { file: manifest, kind: 'manifest' };
+  let [keys, commands, isEnded] = [0, 0, false];
+  for (const entry of live) {
     const file = text === null ? entry.name : join(names.logFolder, entry.name);
-    const size = (await stat(join(folder, file)).catch(() => null))?.size ?? null;
-    if (isEnded) {
-      // Zeros alone would lose nothing, so the loss begins here.
-      if (size === null && log.kind === 'damaged' && log.zeroBytes > 0 && log.lostBytes === log.zeroBytes)
-        Object.assign(log, { file, kind: 'missing' });
-      log.lostBytes += size ?? 0;
-      log.zeroBytes += await countZeros(join(folder, file), 0, size ?? 0);
-      continue;
+    const path = join(folder, file);
+    const isRead: boolean = !isEnded && (await stat(path).catch(() => null)) !== null;
+    const part: ReadablePart | null = isRead ? await readablePart(path, 'log', signal) : null;
+    if (isRead && part === null) return null;
+    if (!part?.isWhole) {
+      fault ??= { file, kind: part === null ? 'missing' : 'damaged' };
+      const kind = entry.type === 'base' ? 'base' : 'incremental';
+      checks.push(await checkAofFile(path, kind, entry === live.at(-1), { signal }));
     }
-    const part = size === null ? null : await readablePart(join(folder, file), 'log', signal);
-    if (size !== null && part === null) return null;
-    if (part === null || !part.isWhole) found(file, part === null ? 'missing' : 'damaged');
     // A wrong checksum alone hides nothing of what follows.
     isEnded = part === null || !(part.isWhole || part.isOnlyChecksum);
     if (part === null) continue;
-    log.keys += part.keys;
-    log.commands += part.commands;
-    log.lostBytes += part.lostBytes;
-    if (entry.type !== 'base') log.zeroBytes += await countZeros(join(folder, file), part.to, size ?? 0);
-    if (part.isWhole || part.keys + part.commands > 0) log.kept.push({ entry, part: part.isWhole ? null : part });
+    keys += part.keys;
+    commands += part.commands;
+    if (part.isWhole || part.keys + part.commands > 0) kept.push({ entry, part: part.isWhole ? null : part });
   }
-  return isWhole ? null : log;
-}
-
-async function countZeros(file: string, from: number, size: number): Promise<number> {
-  if (from >= size) return 0;
-  await using handle = await open(file);
-  return await zerosAtEnd(handle, from, size);
+  signal.throwIfAborted();
+  const loss = checks.length === 0 ? null : lossOfLog(checks);
+  return fault && { ...fault, kept, before: text === null ? null : parts, keys, commands, loss };
 }
 
 /**

@@ -45,7 +45,7 @@ const partsOf = (at: EndpointView): readonly FileCheck[] => at.get('data')?.appe
 const isBroken = (file: FileCheck | null | undefined): boolean =>
   file?.state === 'damaged' || file?.state === 'truncated';
 
-/** No server loads this part of a log. Only the commands of the last part may end early. */
+/** No server loads all of this part of a log. Only the commands of the last part may end early. */
 const isBrokenPart = (part: FileCheck, index: number, parts: readonly FileCheck[]): boolean =>
   part.state === 'damaged' || (part.state === 'truncated' && (index < parts.length - 1 || part.isInSnapshot === true));
 
@@ -82,13 +82,9 @@ function fromLog(at: EndpointView): LoadFault | null {
   const refusal = events.find((event) => refusesFormat(event, loaded));
   if (refusal !== undefined) return withFile('persistence/format-too-new', refusal, loaded);
   const shortened = named('aof-truncated');
-  const lastPart = partsOf(at).at(-1);
+  const isOnlyEnd = badPart === undefined || (badPart === partsOf(at).at(-1) && !partsOf(at).some(isBrokenPart));
   if (shortened !== undefined)
-    return withFile(
-      badPart !== undefined && badPart !== lastPart ? 'persistence/log-corrupt' : 'persistence/log-truncated',
-      shortened,
-      badPart,
-    );
+    return withFile(isOnlyEnd ? 'persistence/log-truncated' : 'persistence/log-corrupt', shortened, badPart);
   const unknown = named('aof-unknown-command');
   if (unknown !== undefined && !isDamaged && !isMisspelt(unknown.detail.command))
     return withFile('persistence/unknown-command', unknown, undefined);

@@ -4,13 +4,13 @@ import { configFileOf, dataOf, deadServer, fileOf } from '../examples/servers.ts
 
 const part = fileOf({ file: '/var/lib/redis/appendonlydir/appendonly.aof.1.incr.aof', version: 'incr', keys: null });
 
-/** The data directory, with this fault in the last part of the log. */
-const damagedLog = (fault: Partial<typeof part>) =>
+/** The data directory, with a part of the log for each of these faults. */
+const damagedLog = (...faults: Partial<typeof part>[]) =>
   dataOf({
     appendOnly: {
       present: true,
       manifest: '/var/lib/redis/appendonlydir/appendonly.aof.manifest',
-      parts: [{ ...part, ...fault }],
+      parts: faults.map((fault) => ({ ...part, ...fault })),
     },
   });
 
@@ -36,6 +36,29 @@ export const examples: Examples = {
         ...deadServer,
         configFile: configFileOf('appendonly yes'),
         data: damagedLog({ state: 'damaged', offset: 3207, lossBytes: 0, zeroBytes: 4096 }),
+      },
+    },
+    {
+      name: 'zeros end one part, and the next one is missing',
+      says: 'and appendonly.aof.2.incr.aof is missing',
+      offers: 'the writes of the missing appendonly.aof.2.incr.aof are lost',
+      facts: {
+        ...deadServer,
+        configFile: configFileOf('appendonly yes'),
+        data: damagedLog(
+          { state: 'damaged', offset: 3207, lossBytes: 0, zeroBytes: 4096 },
+          { file: part.file.replace('.1.', '.2.'), state: 'missing', bytes: 0 },
+        ),
+      },
+    },
+    {
+      name: 'a damaged length, which the server would take for a torn end',
+      says: "can't start without losing writes",
+      offers: '2.0 KiB after the damage are lost',
+      facts: {
+        ...deadServer,
+        configFile: configFileOf('appendonly yes'),
+        data: damagedLog({ state: 'damaged', offset: 4711, lossBytes: 2048, looksTorn: true }),
       },
     },
     {

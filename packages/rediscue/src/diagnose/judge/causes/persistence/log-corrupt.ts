@@ -1,5 +1,5 @@
 import { bytes } from '../../../../common/text/bytes.ts';
-import { lossOfLog } from '../../../../redis/rdb/index.ts';
+import { describeLoss, lossOfLog } from '../../../../redis/rdb/index.ts';
 import { defineCause, type EndpointView } from '../define.ts';
 import { type Action, administer, dataDirectory, edit, fix, isRootsData, run, start } from '../fixes/index.ts';
 import { keepCopy } from '../fixes/keep-file.ts';
@@ -46,7 +46,8 @@ export default defineCause({
   title: 'The append-only file is damaged, so the server does not start',
   meaning:
     'A part of the append-only file is missing, or is damaged before its end. The server refuses to start ' +
-    "rather than skip what it can't read.",
+    "rather than skip what it can't read. If the damage is in a length, it may take the rest of the file for an " +
+    'unfinished write, and drop it.',
   detection:
     'The log of the last start reports a bad file format, an unknown command or a bad manifest, or a check finds ' +
     'damage before the end of the last file. If only the end is cut off, that is `persistence/log-truncated`.',
@@ -65,10 +66,7 @@ export default defineCause({
       fault.event?.detail.path ??
       `the append-only file in ${dataDirectory(at) ?? 'its data directory'}`;
     const loss = lossOfLog(at.get('data')?.appendOnly?.parts ?? []);
-    const lost =
-      loss === null
-        ? 'everything after the damage is lost'
-        : `${bytes(loss)} after the damage ${loss === 1 ? 'is' : 'are'} lost`;
+    const lost = describeLoss(loss);
     const isGone = fault.file?.state === 'missing';
     // redis-check-aof finds nothing wrong with it.
     const isRepeated = hasRepeatedKey(fault);
@@ -77,14 +75,16 @@ export default defineCause({
     const putBack = `Put ${file} back from a backup, or copy the data of a replica`;
     // For a newer format, the runbook only has a plan if there is a replica.
     const replace = fix(putBack, [], { runbook: 'repair-log', needsRoot: isRootsData(at) });
-    const zeros = loss === 0 ? (fault.file?.zeroBytes ?? 0) : 0;
+    const zeros = loss.kind === 'zeros' ? loss.bytes : 0;
     const state = stateOf(fault, isGone, zeros);
     const backup = restoreBackup(at);
+    const unharmed = fault.file?.looksTorn ? ' without losing writes' : '';
+    const alsoGone = loss.missing !== null && !isGone ? `, and ${loss.missing} is missing` : '';
     return {
       summary:
-        `${at.subject} ${fault.isLive ? "still runs, but can't start again" : "can't start"}: ` +
-        `${file} ${state}.${zeros > 0 ? ' A repair keeps all that is left.' : ''}`,
-      why: `the append-only file ${isGone ? 'is incomplete' : state}, so the server can't start`,
+        `${at.subject} ${fault.isLive ? "still runs, but can't start again" : "can't start"}${unharmed}: ` +
+        `${file} ${state}${alsoGone}.${zeros > 0 ? ' A repair keeps all that is left.' : ''}`,
+      why: `the append-only file ${isGone ? 'is incomplete' : state}, so the server can't start${unharmed}`,
       evidence: ['data', 'log', 'connect'],
       where: logPlace(at, fault.event, fault.file?.file ?? fault.event?.detail.path),
       ...(fault.isLive ? { severity: 'error' } : hurt(at, 'critical')),
@@ -106,7 +106,7 @@ export default defineCause({
                 ? fix(`Keep what can be read, and start the server (${lost})`, [], {
                     runbook: 'repair-log',
                     needsRoot: isRootsData(at),
-                    losesData: true,
+                    ...(zeros > 0 ? { keepsData: true } : { losesData: true }),
                   })
                 : cutAndStart(
                     at,

@@ -24,6 +24,7 @@ export default defineCause({
     if (fault?.code !== 'persistence/log-truncated') return null;
     const file = fault.file?.file ?? fault.event?.detail.path;
     const loss = lossOfLog(at.get('data')?.appendOnly?.parts ?? []);
+    const end = loss.kind === 'torn' ? bytes(loss.bytes) : 'the last write';
     return {
       summary:
         `${at.subject} can't start: ${file ?? 'its append-only file'} is cut off at its end, and ` +
@@ -32,11 +33,7 @@ export default defineCause({
       evidence: ['data', 'log', 'configFile', 'connect'],
       where: logPlace(at, fault.event, file),
       ...hurt(at, 'critical'),
-      remedies: cutAndStart(
-        at,
-        `Remove the incomplete end (${loss === null ? 'the last write' : bytes(loss)}), and start the server`,
-        appendOnlyPath(at, file),
-      ),
+      remedies: cutAndStart(at, `Remove the incomplete end (${end}), and start the server`, appendOnlyPath(at, file)),
     };
   },
 });
