@@ -50,7 +50,7 @@ export const isOfStack = (at: EndpointView): boolean =>
   /\/\.rediscue\/(node|sentinel)-\d+\/(redis|sentinel)\.conf$/.test(configurationOf(at) ?? '');
 
 /** The servers are those of `rediscue up`: its supervisor starts and configures them, and undoes what others do. */
-const isOwnStack = ({ endpoints }: TargetView): boolean =>
+export const isOwnStack = ({ endpoints }: TargetView): boolean =>
   endpoints.some(
     (at) =>
       ownStackOf(at) !== null ||

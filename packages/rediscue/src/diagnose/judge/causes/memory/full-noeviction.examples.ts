@@ -15,6 +15,7 @@ const full = (mebibytes: number) => ({
   write: oom,
   info: { value: { used_memory: String(mebibytes * mebibyte), maxmemory: String(mebibytes * mebibyte) } },
 });
+const stackFile = '/srv/shop/.rediscue/node-1/redis.conf';
 const limited = { containers: containers(exampleContainer({ memoryLimitBytes: 512 * mebibyte })) };
 const measured = (...patterns: [pattern: string, keys: number, bytes: number, expiring?: number][]) => ({
   keys: {
@@ -44,6 +45,20 @@ export const examples: Examples = {
         machine: { ownStack },
       },
       leadsWith: "Set the limit back to the stack's 64 MiB",
+    },
+    {
+      name: "a stack's server whose own limit is unknown",
+      facts: { endpoints: { '127.0.0.1:6379': { ...full(1), configFile: null } }, machine: { ownStack } },
+      leadsWith: 'That lasts until the server restarts',
+    },
+    {
+      name: 'a lowered limit, in a stack that only the path of its file shows',
+      facts: {
+        write: oom,
+        info: { value: { ...full(1).info.value, config_file: stackFile } },
+        configFile: configFile([['maxmemory', '64mb']], { file: stackFile, foundBy: 'info', modifiedAt: null }),
+      },
+      leadsWith: 'That lasts until the server restarts',
     },
     {
       name: 'volatile-lru, and no key has a TTL',

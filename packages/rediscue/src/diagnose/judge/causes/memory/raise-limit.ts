@@ -10,7 +10,7 @@ import {
   fix,
   runnerOf,
 } from '../fixes/index.ts';
-import { isOfStack, ownStackOf, startStack } from '../fixes/own-stack.ts';
+import { isOfStack, isOwnStack, ownStackOf, startStack } from '../fixes/own-stack.ts';
 import { answersRedis, engine } from '../live/index.ts';
 import { maxShareOfBound } from './room.ts';
 
@@ -18,10 +18,14 @@ const runbook = 'raise-memory-limit';
 
 /** The fixes that give a server the higher limit `maxmemory`, which is written as in redis.conf. */
 export function raiseLimit(at: EndpointView, maxmemory: string, title: string): Action[] {
-  const own = limitOfStack(at);
-  // A line in rediscue.yaml would lower the limit of the stack's other servers.
-  if (own >= (parseBytes(maxmemory) ?? 0))
-    return [fix(`Set the limit back to the stack's ${bytes(own)}`, startStack(ownStackOf(at)))];
+  const [stack, own] = [ownStackOf(at), limitInFile(at)];
+  // A line in rediscue.yaml sets the limit of all the stack's servers, so it has to be known to be higher.
+  if (isOwnStack(at.target) && (own === null || own >= (parseBytes(maxmemory) ?? 0)))
+    return [
+      own === null || stack === null
+        ? fix(`${title}. That lasts until the server restarts`, [], { runbook })
+        : fix(`Set the limit back to the stack's ${bytes(own)}`, startStack(stack)),
+    ];
   const isInContainer = (declaredStart(at)?.runs ?? 'host') !== 'host';
   return changeSettings(at, { maxmemory }, { title, runbook }).map((action) => {
     // Reports offer the runbook in place of the edit, and it saves nothing.
@@ -51,8 +55,7 @@ export function raiseBound(at: EndpointView, size: number, { before = '', after 
   return { ...action, steps: [...limitMemory(wanted), ...action.steps] };
 }
 
-/** What `rediscue up` gave the server, or 0. CONFIG GET has no say: it may be from before the limit was lowered. */
-function limitOfStack(at: EndpointView): number {
-  const file = ownStackOf(at) && ownFile(at);
-  return bytesIn(file?.directives.findLast(({ name }) => name === 'maxmemory')?.values[0] ?? '') ?? 0;
+/** The limit that the server starts with; null if unknown. CONFIG GET has no say: the limit may have been lowered. */
+function limitInFile(at: EndpointView): number | null {
+  return bytesIn(ownFile(at)?.directives.findLast(({ name }) => name === 'maxmemory')?.values[0] ?? '');
 }
