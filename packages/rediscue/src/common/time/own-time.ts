@@ -5,9 +5,18 @@ import { starvedMs } from '../os/own-process.ts';
  * Starts a watch that says for how many milliseconds this thread has worked since, or waited for a processor. An answer
  * that came meanwhile was not read: others are not to blame for that time.
  */
-export function ownTime(): () => number {
-  const [before, starved] = [performance.eventLoopUtilization(), starvedMs()];
-  return () => performance.eventLoopUtilization(before).active + starvedMs() - starved;
+export function ownTime(starved: () => number = starvedMs): () => number {
+  const runnableMs = () => workedMs() + starved();
+  const [before, runnable] = [performance.eventLoopUtilization(), runnableMs()];
+  // Both count a wait for a processor in the middle of work. Only the first has blocking calls, and only the second has
+  // the wait to wake up.
+  return () => Math.max(performance.eventLoopUtilization(before).active, runnableMs() - runnable);
+}
+
+/** How long this thread has had a processor. */
+function workedMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1000;
 }
 
 const lookEveryMs = 10;
