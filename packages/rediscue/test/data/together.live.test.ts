@@ -333,6 +333,8 @@ test('the undo of a restore that was cut off before it deleted anything leaves t
 test.each([
   ['restore', '-restore -multi', (url: string) => restoreTo(url)],
   ['type', '-type', (url: string) => ['keys', 'delete', 'cart:*', url, '--yes']],
+  ['restore', '-restore', (url: string) => ['keys', 'delete', 'cart:*', url, '--yes']],
+  ['restore', '-restore', (url: string) => ['run', 'delete-keys', '--target', url, '--set', 'pattern=cart:*', '--yes']],
 ])('a user without +%s changes nothing, and gets the command that adds it', async (right, rules, words) => {
   const server = await startServer(world);
   await fill(server, 10);

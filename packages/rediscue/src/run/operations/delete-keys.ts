@@ -12,6 +12,7 @@ import { encodeCommands } from '../../redis/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { evictionFor } from '../harms/harms.ts';
 import { Copy, filesOf, newCopy, savedBytes } from '../keys/copies.ts';
+import { foreseeRefusedUndo } from '../keys/may-restore.ts';
 import { withPrimaries } from '../keys/primaries.ts';
 import { restoreSaved } from '../keys/restore-saved.ts';
 import { defineOperation } from '../plan/operation.ts';
@@ -47,8 +48,10 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     if (way === 'undo') return { keys: 'on-request' };
     return copy === null ? { keys: 'on-request', gone: 'the deleted keys' } : { keys: 'own-copy' };
   },
-  foresee: async ({ bytes: size, copy }, tools, way) => {
-    const why = way === 'do' || copy === null || tools.acceptsDataLoss ? null : await evictionFor(size, tools);
+  foresee: async ({ pattern, database, bytes: size, copy }, tools, way) => {
+    if (copy === null) return [];
+    if (way === 'do') return foreseeRefusedUndo(pattern, database, tools);
+    const why = tools.acceptsDataLoss ? null : await evictionFor(size, tools);
     return why === null ? [] : [{ why, unless: 'If you can lose these keys, add --accept-data-loss.' }];
   },
   do: async ({ pattern, database, keys, copy }, tools) => {
