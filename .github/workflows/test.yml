@@ -17,6 +17,10 @@ jobs:
     container:
       image: node:26-bookworm
       options: --privileged --init
+      # Debian has no Helm, and the runner has both.
+      volumes:
+        - /usr/local/bin/helm:/usr/local/bin/helm:ro
+        - /usr/bin/kubectl:/usr/local/bin/kubectl:ro
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:

@@ -24,13 +24,9 @@ const project = {
     `secret_data = "${secret}"\n}\nresource "google_cloud_run_v2_service" "api" {\n  template {\n    containers {\n` +
     `      env {\n        name  = "REDIS_PASSWORD"\n        value = "${secret}"\n      }\n      env {\n        ` +
     `name  = "REDIS_URL"\n        value = "redis://:${secret}@cache:6379"\n      }\n    }\n  }\n}\n`,
-  'prometheus.yml':
-    `scrape_configs:\n  - job_name: redis\n    basic_auth: { username: a, password: ${secret} }\n    ` +
-    `static_configs:\n      - targets: ["redis://app:${secret}@cache:6379"]\n    relabel_configs:\n      - { ` +
-    'target_label: __address__, replacement: "exporter:9121" }\n',
-  'alertmanager.yml':
-    'route: { receiver: redis }\nreceivers:\n  - name: redis\n    slack_configs: [{ api_url: ' +
-    `"https://hooks.slack.com/services/T0/B0/${secret}" }]\n`,
+  'datasources.yml':
+    'apiVersion: 1\ndatasources:\n  - name: cache\n    type: redis-datasource\n' +
+    `    url: redis://:${secret}@cache:6379\n    secureJsonData: { password: ${secret} }\n`,
   '.github/workflows/ci.yml':
     `on: push\njobs:\n  test:\n    steps:\n      - uses: a/b@v1\n        with: { password: ${secret} }\n      - ` +
     `run: |\n          redis-cli --pass ${secret}\n          REDIS_PASSWORD=${secret} npm test\n          curl ` +
