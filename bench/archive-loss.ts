@@ -79,7 +79,7 @@ async function killed(shards: number, withArchive: boolean, random: (below: numb
   const { nodes, target } = await (shards === 1 ? alone(world) : startCluster(world, { primaries: shards }));
   const store = join(world.folder, 'store');
   let output = '';
-  const archive = world.spawn(process.execPath, [program, 'archive', target, '--to', store, '--json'], {
+  const archive = world.spawn(process.execPath, [program, 'archive', target, '--store', store, '--json'], {
     onOutput: (text) => (output += text),
   });
   await eventually('the archive has its first backup', () => output.includes('"backup"'));
@@ -169,7 +169,7 @@ async function restore(world: World, store: string, target: string, at: string):
   let output = '';
   const child = world.spawn(
     process.execPath,
-    [program, 'backup', 'restore', 'latest', '--from', store, '--at', at, '--to', target, '--no-backup', '--yes'],
+    [program, 'backup', 'restore', 'latest', '--store', store, '--at', at, '--to', target, '--no-backup', '--yes'],
     {
       onOutput: (text) => (output += text),
     },

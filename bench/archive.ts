@@ -68,7 +68,7 @@ async function besideArchive(): Promise<Load & { lagMs: number }> {
   let output = '';
   const child = world.spawn(
     process.execPath,
-    [program, 'archive', `redis://127.0.0.1:${server.port}`, '--to', store, '--json'],
+    [program, 'archive', `redis://127.0.0.1:${server.port}`, '--store', store, '--json'],
     { onOutput: (text) => (output += text) },
   );
   await eventually('the archive follows', () => output.includes('"backup"'));

@@ -40,7 +40,7 @@ export async function backup(runs: number): Promise<string> {
     transfer: ['sh', '-c', `exec redis-cli -p ${port} --rdb - >/dev/null`],
     zstd: ['sh', '-c', `redis-cli -p ${port} --rdb - | zstd -1 >${output}/f`],
     receive: [process.execPath, join(import.meta.dirname, 'peers/receive.mjs'), String(port)],
-    rediscue: [process.execPath, installed(world), 'backup', 'create', `redis://127.0.0.1:${port}`, '--to', output],
+    rediscue: [process.execPath, installed(world), 'backup', 'create', `redis://127.0.0.1:${port}`, '--store', output],
   };
   const hasZstd = (await findProgram('zstd')) !== null;
   const all = (Object.keys(names) as Name[]).filter((name) => hasZstd || name !== 'zstd');

@@ -10,7 +10,7 @@ export default scenario({
     const bucket = await startObjectStore(world);
     const url = `redis://127.0.0.1:${server.port}`;
     let output = '';
-    world.spawn(process.execPath, [program, 'archive', url, '--to', `${bucket.url}/shop`, '--json'], {
+    world.spawn(process.execPath, [program, 'archive', url, '--store', `${bucket.url}/shop`, '--json'], {
       env: { ...process.env, ...bucket.environment },
       onOutput: (text) => (output += text),
     });

@@ -37,7 +37,7 @@ beforeAll(async () => {
   program = (await findServerProgram(serverBinary)).path;
   await source.call('DEBUG', 'POPULATE', '20000', 'key', '200');
   saved = await digestOf(source);
-  good = JSON.parse((await run(['backup', 'create', url, '--to', folder, '--json'])).stdout).id;
+  good = JSON.parse((await run(['backup', 'create', url, '--store', folder, '--json'])).stdout).id;
   await verify(good);
 });
 afterAll(() => world.end());
@@ -94,7 +94,7 @@ async function expectGood(known: Set<string>): Promise<void> {
 it('create leaves a whole backup or none', { timeout }, async () => {
   const known = new Set([good]);
   for (let kill = 0; kill < kills; kill += 1) {
-    await cutOff(['backup', 'create', url, '--to', folder, '--json']);
+    await cutOff(['backup', 'create', url, '--store', folder, '--json']);
     await expectGood(known);
   }
 });
@@ -107,7 +107,7 @@ it('restore leaves a folder with the old data or the new', { timeout }, async ()
     await server.call('SAVE');
     await server.stop();
     const data = join(server.folder, 'data');
-    await cutOff(['backup', 'restore', good, '--from', folder, '--dir', data, '--yes', '--json']);
+    await cutOff(['backup', 'restore', good, '--store', folder, '--dir', data, '--yes', '--json']);
     await server.start();
     await eventually('it has loaded', async () => /\nloading:0/.test(String(await server.call('INFO', 'persistence'))));
     expect([earlier, saved]).toContain(await digestOf(server));
@@ -122,7 +122,7 @@ it('restore to a running server keeps what it held, and can be begun again', { t
     'backup',
     'restore',
     good,
-    '--from',
+    '--store',
     folder,
     '--to',
     `redis://127.0.0.1:${server.port}`,
@@ -168,7 +168,7 @@ it('prune leaves whole backups, and the newest that is proven', { timeout }, asy
       writeFileSync(join(folder, manifestOf(id)), JSON.stringify(sealed(older)));
       writeFileSync(join(folder, verificationOf(id)), readFileSync(join(folder, verificationOf(good))));
     }
-    const prune = ['backup', 'prune', '--to', folder, '--days', '1', '--least', '1', '--yes', '--json'];
+    const prune = ['backup', 'prune', '--store', folder, '--days', '1', '--least', '1', '--yes', '--json'];
     await cutOff(prune);
     const { backups, damaged } = await listBackups(store, signal);
     expect(damaged).toEqual([]);

@@ -137,3 +137,7 @@ export async function runCommand(
   if (reply === null || !('answer' in reply)) throw new Error(`${argv.join(' ')}: ${JSON.stringify(reply)}`);
   return reply.answer;
 }
+
+/** The words of a call in a group, such as `config`. `undo` and `history` serve all groups, and belong to none. */
+export const callInGroup = (group: string, words: readonly string[]): string[] =>
+  ['undo', 'history'].includes(words[0] ?? '') ? [...words] : [group, ...words];

@@ -106,7 +106,7 @@ row_agent() {
 }
 row_undo() {
   up "$data"; write; log_on; last_step
-  unfinished config rollback; write; last_step; lasts appendonly no
+  unfinished undo; write; last_step; lasts appendonly no
 }
 row_undo_without_snapshots() {
   up "$data" 'command: redis-server --save ""'; write; replies OK config set appendonly yes

@@ -4,7 +4,7 @@
 
 local_project && replies OK set a 1 && replies OK set old:1 1 || broken "no server"
 for line in 'backup create' 'run restart-redis --yes' "keys delete 'old:*' --yes" 'diagnose -o report.html' init \
-  'render compose --yes' 'config apply maxmemory=200mb --yes' 'backup create --to /srv/backups'; do
+  'render compose --yes' 'config apply maxmemory=200mb --yes' 'backup create --store /srv/backups'; do
   dev "sudo -E rediscue $line >/dev/null"
 done
 dev 'sudo timeout 6 rediscue watch >/dev/null'

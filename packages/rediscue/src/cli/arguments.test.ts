@@ -16,7 +16,7 @@ const command = defineCommand({
     format: { type: 'string', choices: ['text', 'json'], what: 'Form.' },
     log: { type: 'string', short: 'l', what: 'File.' },
     json: { type: 'boolean', what: 'JSON.' },
-    store: { type: 'string', value: 'STORE', earlierName: 'to', what: 'Folder.' },
+    store: { type: 'string', value: 'STORE', what: 'Folder.' },
   },
   examples: [{ command: 'rediscue inspect here', what: 'Example.' }],
   run: async () => ({ status: 0, stdout: '' }),
@@ -50,12 +50,8 @@ describe('readCall', () => {
     });
   });
 
-  it.each([
-    [['--to', 'x'], 'x'],
-    [['--to=x', '--store', './x'], './x'],
-    [['--store', 'x', '--store', 'y'], 'y'],
-  ])('takes %j for an option that had another name', (words, store) => {
-    expect(readCall(command, ['a', ...words])).toMatchObject({ options: { store } });
+  it('takes the last value of an option that is given twice', () => {
+    expect(readCall(command, ['a', '--store', 'x', '--store', 'y'])).toMatchObject({ options: { store: 'y' } });
   });
 
   it('leaves everything from the first word on that is no option of ours to another program', () => {
@@ -88,12 +84,6 @@ describe('readCall', () => {
     ],
     [['a', '--budget', '--json'], 'cli/missing-value', '--budget needs a value', 'For example: --budget 10s'],
     [['a', '--budget'], 'cli/missing-value', '--budget needs a value', 'For example: --budget 10s'],
-    [
-      ['a', '--to', 'x', '--store', 'y'],
-      'cli/conflicting-options',
-      "--to and --store can't be used together",
-      'Here they are the same option, with two different values. Use only --store.',
-    ],
     [['a', '--json=yes'], 'cli/unexpected-value', '--json takes no value', null],
     [
       ['a', '--format', 'jsno'],

@@ -1,4 +1,3 @@
-import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { errors } from '../common/errors/errors.ts';
 import { similarWords } from '../common/text/nearest-word.ts';
@@ -9,12 +8,7 @@ import { type Call, type Command, type OptionSpec, type Options, optionsOf, targ
 export function readCall(command: Command, argv: readonly string[]): Call | 'help' {
   const targetAt = targetArgumentOf(command);
   const specs = optionsOf(command);
-  const currentNames = new Map(
-    Object.entries(specs).flatMap(([name, { earlierName }]) =>
-      earlierName === undefined ? [] : [[earlierName, name]],
-    ),
-  );
-  const all = tokensOf(withDashes(argv, command, specs), specs, [...currentNames.keys()]);
+  const all = tokensOf(withDashes(argv, command, specs), specs);
   const programAt = command.runsProgram ? all.findIndex((token) => !isOwn(token, command, specs)) : -1;
   const tokens = programAt === -1 ? all : all.slice(0, programAt);
   // `--help` wins over errors in the rest.
@@ -22,15 +16,13 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
   const options: Record<string, OptionValue> = Object.fromEntries(
     Object.entries(specs).map(([name, spec]) => [name, unset(spec)]),
   );
-  /** The name that each option was last given by. */
-  const givenAs = new Map<string, string>();
   const positionals = programAt === -1 ? [] : programIn(argv, all[programAt]);
   let dashesAt: number | undefined;
   for (const token of tokens) {
     if (token.kind === 'option-terminator') dashesAt = positionals.length;
     if (token.kind === 'positional') positionals.push(token.value.replace(dashed, ''));
     if (token.kind !== 'option') continue;
-    const name = currentNames.get(token.name) ?? token.name;
+    const { name } = token;
     const spec = specs[name];
     if (spec === undefined)
       throw errors.unknownOption({
@@ -41,17 +33,7 @@ export function readCall(command: Command, argv: readonly string[]): Call | 'hel
     const before = options[name];
     if (spec.type === 'boolean') options[name] = flag(token);
     else if (Array.isArray(before)) options[name] = [...before, value(token, spec)];
-    else {
-      const text = value(token, spec);
-      const other = givenAs.get(name);
-      if (other !== undefined && other !== token.name && !isSamePlace(text, String(before)))
-        throw errors.conflictingOptions({
-          options: `--${other} and --${token.name}`,
-          why: `Here they are the same option, with two different values. Use only --${name}.`,
-        });
-      options[name] = text;
-      givenAs.set(name, token.name);
-    }
+    else options[name] = value(token, spec);
   }
   if (targetAt !== -1) {
     const targets = options.target as string[];
@@ -89,22 +71,15 @@ function withDashes(argv: readonly string[], command: Command, specs: Options): 
   return argv.map((word) => (/^-[^-]/.test(word) && !options.includes(word) ? `${dashed}${word}` : word));
 }
 
-/** `./backups` and `backups` are one folder. */
-const isSamePlace = (one: string, other: string): boolean => resolve(one) === resolve(other);
-
-const tokensOf = (argv: readonly string[], specs: Options, earlierNames: readonly string[]) =>
+const tokensOf = (argv: readonly string[], specs: Options) =>
   parseArgs({
     args: [...argv],
     strict: false,
     allowPositionals: true,
     tokens: true,
-    options: Object.fromEntries([
-      ...Object.entries(specs).map(([name, { type, short }]) => [
-        name,
-        short === undefined ? { type } : { type, short },
-      ]),
-      ...earlierNames.map((name) => [name, { type: 'string' }]),
-    ]),
+    options: Object.fromEntries(
+      Object.entries(specs).map(([name, { type, short }]) => [name, short === undefined ? { type } : { type, short }]),
+    ),
   }).tokens;
 
 /** Whether it is an option for a command that runs a program, and not for the program. */

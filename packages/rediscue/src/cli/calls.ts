@@ -11,7 +11,7 @@ const runs = () => import('../run/commands/index.ts');
 export const handlers: Handlers = {
   diagnose: {
     run: async (request, context) =>
-      (await import('../run/commands/diagnose/diagnose-project.ts')).diagnoseProject(request, context),
+      (await import('./commands/diagnose/diagnose-project.ts')).diagnoseProject(request, context),
   },
   runbooks: { run: async (_, context) => (await runs()).allRunbooks(context) },
   'run plan': {
@@ -24,7 +24,7 @@ export const handlers: Handlers = {
     run: async ({ plan }, context) =>
       (await (await runs()).runSavedPlan({ plan, yes: true, isRead: true }, context)).document,
   },
-  'run undo': {
+  undo: {
     tidiesUp: true,
     run: async ({ run }, context) => (await (await runs()).undoRun({ run, yes: true }, context)).document,
   },

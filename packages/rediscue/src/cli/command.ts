@@ -16,8 +16,6 @@ export interface OptionSpec {
   default?: string;
   /** It may be given several times. */
   many?: boolean;
-  /** What it was called in earlier releases. That name still works, but isn't shown. */
-  earlierName?: string;
   /** An example of a value, for error messages; the default or first choice where there is one. */
   example?: string;
   /** It chooses the Redis instead of a target, so a printed command that has it gets none. */

@@ -5,7 +5,7 @@ import { quoted } from '../common/text/quoted.ts';
 /** Errors that say that a word wasn't understood. A target that has such a name causes none of them. */
 const notUnderstood = new Set([
   ...['cli/unknown-command', 'cli/unknown-option', 'cli/unexpected-argument'],
-  ...['pause/unknown-target', 'watch/no-data'],
+  ...['pause/unknown-target', 'run/unknown-runbook', 'watch/no-data'],
 ]);
 
 const meant = (line: string): string => `Did you mean rediscue ${line}?`;
@@ -17,9 +17,12 @@ const guesses: readonly (readonly [typed: RegExp, hint: string])[] = [
   [/^(?:alerts|incidents) (?:show )?([\da-f]{8}|latest)\b(.*)/, meant('incidents report $1$2')],
   [/^(alerts|incidents) (?:list|ls|show)(| -.*)$/, meant('$1$2')],
   [/^pause ((?:[^-\s]\S* )?)(\d+[smhd])(| -.*)$/, meant('pause $1--for $2$3')],
+  [/^resume ([a-z][a-z-]*-\d+)\b/, meant('run resume $1')],
+  [/^resume\b/, 'To end a pause: rediscue pause end\nTo continue an interrupted run: rediscue run resume'],
+  [/^run (undo|history)\b(.*)/, meant('$1$2')],
   [
-    /^resume ([a-z][a-z-]*-\d+)\b/,
-    '`rediscue resume` ends a pause. To continue an interrupted run: rediscue run resume $1',
+    /^(?:backup (?!restore)|archive )(?:.* )?--to\b|^(?:backup|drill restore|keys|run rehearse) (?:.* )?--from\b/,
+    'Name the folder or bucket of the backups with --store.',
   ],
   [
     /^watch (?:.* )?(?:-d|--detach|--daemon|--background)(?: |$)/,

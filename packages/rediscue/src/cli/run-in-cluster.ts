@@ -1,6 +1,6 @@
 import { errors } from '../common/errors/errors.ts';
 import { kubernetesOf } from '../diagnose/sources/probes/kubernetes/request.ts';
-import { inCluster } from '../run/commands/diagnose/in-cluster.ts';
+import { inCluster } from '../run/diagnose/in-cluster.ts';
 import type { Call, Command, Outcome, World } from './command.ts';
 
 /** Runs a command whose connections lead into the cluster of `--context`. Throws `kubernetes/…` and `cli/bad-value`. */

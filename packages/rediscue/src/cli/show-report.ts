@@ -6,8 +6,7 @@ import { outputPath, writePrivately } from '../common/files/output-file.ts';
 import { clean } from '../common/text/layout.ts';
 import type { Report, RootCause } from '../diagnose/report/contract.ts';
 import { type Format, formats, type RenderOptions, renderers } from '../diagnose/report/index.ts';
-import { verdictOf } from '../diagnose/report/verdict/index.ts';
-import { isAppUnknown } from '../diagnose/report/verdict/unproven.ts';
+import { type Circumstances, decideExitCode } from '../diagnose/report/verdict/exit-code.ts';
 import { startCommandIn } from '../diagnose/sources/files/start-command.ts';
 import { offered } from '../run/fix/offered.ts';
 import type { Outcome, World } from './command.ts';
@@ -50,30 +49,27 @@ export async function fixAndShow(
   options: ReportOptions & FixOptions,
   world: World,
   manual: RenderOptions['manual'],
+  circumstances: Circumstances,
 ): Promise<Outcome> {
   const { report, text, tried } = await (await import('./fix/index.ts')).fix(fixable, options, world);
   const shown = await showReport(report, options, world, manual, []);
-  const isUnloaded = options['fail-on'] !== 'never' && tried.some(({ toLoad }) => toLoad.length > 0);
-  // A fix of files needs no server. But an app that was run again has to show that it helped.
-  const { exit } = verdictOf(report, { failOn: options['fail-on'], isAnswer: !isAppUnknown(report) });
-  const outcome = { ...shown, status: isUnloaded && exit === 0 ? 1 : exit };
-  // Until then, the app's log is about the old settings, and the report would guess at a new fault.
+  const isLoaded = tried.every(({ toLoad }) => toLoad.length === 0);
+  const outcome = { ...shown, status: decideExitCode(report, { ...circumstances, fix: { isLoaded } }) };
+  // Until the changes are loaded, the app's log is about the old settings, and the report would guess at a new fault.
   const result =
-    isUnloaded && report.app === 'fails'
-      ? 'After you have loaded it, check again: rediscue diagnose\n'
-      : outcome.stdout;
+    !isLoaded && report.app === 'fails' ? 'After you have loaded it, check again: rediscue diagnose\n' : outcome.stdout;
   if (!options.json && options.format === undefined) return { ...outcome, stdout: `${text}\n${result}` };
   return { ...outcome, stderr: `${outcome.stderr ?? ''}${text}` };
 }
 
-/** The report on the screen or in a file, with its exit status. `notes` go to stderr. */
+/** The report on the screen or in a file. `notes` go to stderr. */
 export async function showReport(
   whole: Report,
   options: ReportOptions,
   world: World,
   manual: RenderOptions['manual'],
   notes: string[],
-): Promise<Outcome> {
+): Promise<Omit<Outcome, 'status'>> {
   const format = formatOf(options);
   // Saved facts may be about files that aren't here.
   const report = options.facts === undefined ? await offered(whole, options.folder, world.environment) : whole;
@@ -103,8 +99,6 @@ export async function showReport(
   }
   const stdout = options.quiet && shown === 'text' ? briefly(report) : render(shown, screen);
   return {
-    // The caller knows whether it is a failure that nothing was checked.
-    status: verdictOf(report, { failOn: options['fail-on'], isAnswer: true }).exit,
     stdout,
     stderr: options.quiet || notes.length === 0 ? '' : `${notes.join('\n')}\n`,
   };

@@ -16,7 +16,7 @@ export const mainCommands = {
 /** All other commands, by what a person wants to do. */
 export const commandsByPurpose = {
   'Look closer': ['status', 'keys', 'logs', 'cli', 'audit', 'ssh'],
-  'Handle alerts': ['alerts', 'incidents', 'pause', 'resume', 'silence'],
+  'Handle alerts': ['alerts', 'incidents', 'pause', 'silence'],
   'Change Redis': ['config', 'acl', 'failover', 'history'],
   'Be prepared': ['archive', 'drill', 'verify'],
   'Use local Redis': ['exec', 'connect', 'down'],

@@ -17,7 +17,7 @@ test.each([
 test.each([
   'rediscue: unknown command',
   'rediscue 0.4.0',
-  '`rediscue resume` ends a pause.',
+  '`rediscue pause end` ends a pause.',
   '    systemctl restart rediscue',
   '    docker run rediscue diagnose',
   '  Edit rediscue.yaml first.',

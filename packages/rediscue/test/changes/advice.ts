@@ -35,7 +35,7 @@ export function wayOnIn(refusal: string, command: string): string[] {
   const offered = refusal
     .replace(/^.*Saved first: .*$/gm, '')
     .matchAll(/(?:^ *|: +)((?:rediscue|(?:redis|valkey)-cli) .+)$/gm);
-  const lines = [...offered].map(([, line = '']) => line).filter((line) => !/\b(undo|rollback)\b/.test(line));
+  const lines = [...offered].map(([, line = '']) => line).filter((line) => !/\bundo\b/.test(line));
   const own = lines.findIndex(isRediscue);
   return own === -1 ? lines : lines.slice(0, Math.max(1, own));
 }

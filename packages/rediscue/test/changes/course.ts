@@ -24,8 +24,7 @@ export interface Course {
 
 export function courseOf(scene: Scene, random: (below: number) => number): Course {
   const oneOf = <Value>(...values: Value[]): Value => values[random(values.length)] as Value;
-  const usualUndo = oneOf('undo', 'run undo');
-  const undo = scene.undo === undefined ? usualUndo : scene.undo;
+  const { undo = 'undo' } = scene;
   const next = oneOf<Course['next']>('resume', scene.isRepeatable ? 'again' : 'resume', 'undo', 'undo');
   const interruption = oneOf<Signal | null>(null, null, 'SIGKILL', 'SIGKILL', 'SIGINT');
   const goesBack = oneOf(true, true, false) || (interruption !== null && next === 'undo');

@@ -10,7 +10,7 @@ import { notRun } from './scenes/not-run.ts';
 test('every runbook, and every command that changes a server, has a scene or a reason to have none', () => {
   const changes = [...runbooks.map(({ name }) => `run ${name}`), ...guarded, ...Object.keys(guardedIn)];
   // The seed adds the last three to any scene.
-  const lines = [...scenes.flatMap(({ command, undo }) => [command, undo ?? '']), 'undo', 'run undo', 'run resume'];
+  const lines = [...scenes.flatMap(({ command, undo }) => [command, undo ?? '']), 'undo', 'run resume'];
   const without = changes.filter((change) => !lines.some((line) => `${line} `.startsWith(`${change} `)));
   expect(without.toSorted()).toEqual(Object.keys(notRun).toSorted());
 });

@@ -49,7 +49,7 @@ export interface Scene {
   refusesWrites?: true;
   /** It changes some servers of a group, and not the others. */
   isPerServer?: true;
-  /** The command that undoes it. Null: none does. Default: `undo` or `run undo`, by the seed. */
+  /** The command that undoes it. Null: none does. Default: `undo`. */
   undo?: string | null;
   /** Keys that the user has named in a file, so that the plan need not. */
   asked?: string;

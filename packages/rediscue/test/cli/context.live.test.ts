@@ -28,7 +28,7 @@ test('keys, a backup and its restore reach a server in the cluster, and the next
   const restored = await run('backup', 'restore', 'latest', '--to', url, '--yes', '--budget', '60s');
   expect(restored).toMatchObject({ status: 0, stdout: expect.stringMatching(/rediscue undo .*--context /) });
   expect(ask('GET', 'order:1')).toBe('paid');
-  expect(await run('run', 'undo', '--yes', '--budget', '60s')).toMatchObject({ status: 0 });
+  expect(await run('undo', '--yes', '--budget', '60s')).toMatchObject({ status: 0 });
   expect(ask('GET', 'order:1')).toBe('lost');
 });
 

@@ -35,9 +35,7 @@ describe('a question of --fix', () => {
     const folder = project();
     expect((await onTerminal(world, folder, ['audit', '--fix'], { keys: 'y\r' })).status).toBe(0);
     expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toContain('redis://cache:6379');
-    expect((await runCommand(world, ['run', 'undo', '--yes'], { folder })).stdout).toContain(
-      'Undone. Checked: each change',
-    );
+    expect((await runCommand(world, ['undo', '--yes'], { folder })).stdout).toContain('Undone. Checked: each change');
     expect(readFileSync(join(folder, 'compose.yaml'), 'utf8')).toBe(compose);
   });
 });
@@ -57,17 +55,17 @@ test('Ctrl-C at the question of any command changes nothing', async () => {
     ['create', url],
     ['verify', 'latest'],
   ])
-    expect(await runCommand(world, ['backup', ...args, '--to', store])).toMatchObject({ status: 0 });
+    expect(await runCommand(world, ['backup', ...args, '--store', store])).toMatchObject({ status: 0 });
   const questions = [
     ['keys', 'delete', 'cache:*', url],
     ['keys', 'expire', 'cache:*', url, '--in', '1s'],
     ['keys', 'load', 'commands.txt', url],
     ['acl', 'apply', 'shop', 'on', '+get', '--target', url, '--observe', '0s'],
-    ['backup', 'restore', 'latest', '--from', store, '--to', url],
+    ['backup', 'restore', 'latest', '--store', store, '--to', url],
     [
       'backup',
       'prune',
-      '--to',
+      '--store',
       store,
       '--days',
       '0',

@@ -70,7 +70,7 @@ it('brings a cluster back to a time, out of a bucket, encrypted', async () => {
   let before = new Date();
   await archiving(
     world,
-    [target, '--to', `${bucket.url}/redis`, '--recipient', await identityToRecipient(identity)],
+    [target, '--store', `${bucket.url}/redis`, '--recipient', await identityToRecipient(identity)],
     bucket.environment,
     async (told) => {
       await writeAll(50, 100);
@@ -97,7 +97,7 @@ it('brings a cluster back to a time, out of a bucket, encrypted', async () => {
         'backup',
         'restore',
         'latest',
-        '--from',
+        '--store',
         `${bucket.url}/redis`,
         '--at',
         before.toISOString(),
@@ -140,7 +140,7 @@ it('follows a Sentinel group through a failover, over TLS', async () => {
   const url = `${group.target('mymaster', password).replace('sentinel://', 'sentinels://')}?ssl_ca_certs=${authority.certificate}`;
   const [replica] = group.replicas as [typeof group.primary];
   const store = join(world.folder, 'store');
-  await archiving(world, [url, '--to', store], {}, async (told) => {
+  await archiving(world, [url, '--store', store], {}, async (told) => {
     await group.primary.call('SET', 'written', 'before');
     // The replica has it before the primary dies.
     const client = await group.primary.client();
@@ -174,7 +174,7 @@ it('follows a Sentinel group through a failover, over TLS', async () => {
     'backup',
     'restore',
     'latest',
-    '--from',
+    '--store',
     store,
     '--before-command',
     'FLUSHALL',

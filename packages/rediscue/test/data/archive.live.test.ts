@@ -40,7 +40,7 @@ it('loses nothing that a client waited for, whenever it is killed, and takes an 
   const client = await server.client();
   const folder = join(world.folder, 'store');
   const archive = (during: (pid: number) => Promise<void>) =>
-    rediscue(world, ['archive', url, '--to', folder, '--every', '100ms', '--json'], { during });
+    rediscue(world, ['archive', url, '--store', folder, '--every', '100ms', '--json'], { during });
   for (let kill = 0; kill < kills; kill += 1) {
     let safe = 0;
     await archive(async (pid) => {
@@ -63,7 +63,7 @@ it('loses nothing that a client waited for, whenever it is killed, and takes an 
   });
   expect({ status: ended.status, stderr: ended.stderr }).toEqual({ status: 0, stderr: '' });
   expect(JSON.parse(ended.stdout.split('\n')[0] as string)).toMatchObject({ event: 'following', isContinued: true });
-  const listed = await runCommand(world, ['backup', 'list', '--to', folder, '--json']);
+  const listed = await runCommand(world, ['backup', 'list', '--store', folder, '--json']);
   const { archived, backups } = JSON.parse(listed.stdout);
   expect(archived).toEqual([{ target: url, from: expect.any(String), until: expect.any(String) }]);
   expect(Date.parse(archived[0].from)).toBeGreaterThanOrEqual(Date.parse(backups.at(-1).createdAt));
@@ -74,7 +74,7 @@ it('loses nothing that a client waited for, whenever it is killed, and takes an 
       'backup',
       'restore',
       'latest',
-      '--from',
+      '--store',
       folder,
       '--before-command',
       'flushall',
@@ -111,12 +111,12 @@ it('undoes an accident as often as it is asked to, with any credentials', async 
     string,
   ];
   const archive = (url: string, during: (pid: number) => Promise<void>) =>
-    rediscue(world, ['archive', url, '--to', 'store', '--every', '100ms', '--json'], { during });
+    rediscue(world, ['archive', url, '--store', 'store', '--every', '100ms', '--json'], { during });
   const restore = [
     'backup',
     'restore',
     'latest',
-    '--from',
+    '--store',
     'store',
     '--before-command',
     'FLUSHALL',
@@ -158,12 +158,12 @@ it('undoes an accident as often as it is asked to, with any credentials', async 
 it('a drill counts the loss from the end of the archive, if that continues from the backup', async () => {
   await using world = new World();
   const server = await startServer(world);
-  const drill = (...args: string[]) => runCommand(world, ['drill', 'restore', ...args, '--from', 'store']);
+  const drill = (...args: string[]) => runCommand(world, ['drill', 'restore', ...args, '--store', 'store']);
   const { stdout } = await runCommand(world, [
     'backup',
     'create',
     `redis://127.0.0.1:${server.port}`,
-    '--to',
+    '--store',
     'store',
     '--json',
   ]);

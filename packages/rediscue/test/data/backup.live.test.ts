@@ -66,23 +66,23 @@ it('a server comes back as it was from an encrypted backup in a bucket', async (
   const { id } = await run(
     'backup',
     'create',
-    '--to',
+    '--store',
     bucket,
     '--recipient',
     await identityToRecipient(identity),
     '--max-rate',
     '50MiB',
   );
-  expect(await run('backup', 'verify', id, '--to', bucket, '--identity', 'key.txt')).toMatchObject({ id, keys: 1 });
-  expect(await run('drill', 'restore', '--from', bucket, '--identity', 'key.txt')).toMatchObject({
+  expect(await run('backup', 'verify', id, '--store', bucket, '--identity', 'key.txt')).toMatchObject({ id, keys: 1 });
+  expect(await run('drill', 'restore', '--store', bucket, '--identity', 'key.txt')).toMatchObject({
     backup: id,
     failure: null,
     keys: 1,
   });
-  expect(await run('backup', 'list', '--to', bucket)).toMatchObject({
+  expect(await run('backup', 'list', '--store', bucket)).toMatchObject({
     backups: [{ id, verifiedAt: expect.any(String) }],
   });
-  expect(await run('backup', 'show', id, '--to', bucket)).toMatchObject({
+  expect(await run('backup', 'show', id, '--store', bucket)).toMatchObject({
     encryption: 'age',
     extras: [{ what: 'acl' }, { what: 'configuration' }],
     notSaved: [],
@@ -91,7 +91,7 @@ it('a server comes back as it was from an encrypted backup in a bucket', async (
   before.close();
   await server.stop();
   const folder = join(world.folder, 'new');
-  const restore = ['backup', 'restore', 'latest', '--from', bucket, '--identity', 'key.txt', '--dir', folder, '--yes'];
+  const restore = ['backup', 'restore', 'latest', '--store', bucket, '--identity', 'key.txt', '--dir', folder, '--yes'];
   const files = [join(folder, 'users.acl'), join(folder, 'redis.conf')];
   expect(await run(...restore)).toMatchObject({ folders: [{ usesLog: true, aside: null }], written: files, left: [] });
   expect(existsSync(join(folder, 'shop.rdb'))).toBe(true);
@@ -121,20 +121,20 @@ it(
     await client.call('ACL', 'SETUSER', 'careful', 'on', 'nopass', '~*', '&*', '+@all', '-flushall');
     const run = (...args: string[]) => runCommand(world, ['backup', ...args]);
     const restore = (url: string, ...args: string[]) =>
-      run('restore', 'latest', '--from', 'my store', '--to', url, '--yes', ...args);
+      run('restore', 'latest', '--store', 'my store', '--to', url, '--yes', ...args);
     const url = `redis://127.0.0.1:${primary.port}`;
 
-    const created = await run('create', `${url}/3`, '--to', 'my store');
+    const created = await run('create', `${url}/3`, '--store', 'my store');
     const [, id] = /: rediscue backup verify (\S+) --store 'my store'\n/.exec(created.stdout) ?? [];
     expect(id).toBeDefined();
     await client.call('ACL', 'SETUSER', 'replicator', 'on', 'nopass', '+ping', '+info', '+replconf', '+psync');
-    const narrow = await run('create', `redis://replicator:any@127.0.0.1:${primary.port}`, '--to', 'narrow');
+    const narrow = await run('create', `redis://replicator:any@127.0.0.1:${primary.port}`, '--store', 'narrow');
     expect(narrow).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/\n2 keys.*\nNot saved: users .*\nNot saved: configuration /),
     });
     // It is unknown whether its server has an append-only file.
-    expect(await run('restore', 'latest', '--from', 'narrow', '--dir', 'new', '--yes')).toMatchObject({
+    expect(await run('restore', 'latest', '--store', 'narrow', '--dir', 'new', '--yes')).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('with its append-only file'),
     });
@@ -144,7 +144,7 @@ it(
       status: 2,
       stderr: expect.stringContaining('backup/replica-not-writable'),
     });
-    expect((await run('list', '--to', 'my store')).stdout).toMatch(
+    expect((await run('list', '--store', 'my store')).stdout).toMatch(
       // A long name is shortened.
       new RegExp(`^1 backup of redis://\\S+ in .*/my store\\n\\n {2}ID +AGE .*\\n {2}${id?.slice(-6)} `),
     );
@@ -154,7 +154,7 @@ it(
     });
     expect(String(await client.call('GET', 'c'))).toBe('3');
     const folder = ['--dir', join(primary.folder, 'data'), '--dry-run'];
-    expect(await run('restore', 'latest', '--from', 'my store', ...folder)).toMatchObject({
+    expect(await run('restore', 'latest', '--store', 'my store', ...folder)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('backup/folder-in-use'),
     });
@@ -174,7 +174,7 @@ it(
       });
     expect(await restore(`${url}/0`)).toMatchObject({ status: 0, stdout: expect.stringContaining('Restored 2 keys') });
     // What it held is proven where there is room for it.
-    const roomy = ['backup', 'restore', 'latest', '--from', 'my store', '--to', url, '--yes', '--scratch', '.'];
+    const roomy = ['backup', 'restore', 'latest', '--store', 'my store', '--to', url, '--yes', '--scratch', '.'];
     expect(await runCommand(world, roomy, { environment: { TMPDIR: '/nonexistent' } })).toMatchObject({
       status: 0,
       stderr: '',
@@ -186,10 +186,11 @@ it(
     await theirs.call('SET', 'far', '1');
     theirs.close();
     const [, foreign = ''] =
-      /Saved backup (\S+)/.exec((await run('create', `redis://127.0.0.1:${other.port}`, '--to', 'my store')).stdout) ??
-      [];
+      /Saved backup (\S+)/.exec(
+        (await run('create', `redis://127.0.0.1:${other.port}`, '--store', 'my store')).stdout,
+      ) ?? [];
     for (const some of [[], ['--db', '18']])
-      expect(await run('restore', foreign, '--from', 'my store', '--to', url, '--yes', ...some)).toMatchObject({
+      expect(await run('restore', foreign, '--store', 'my store', '--to', url, '--yes', ...some)).toMatchObject({
         status: 3,
         stderr: expect.stringContaining('no-such-database'),
       });
@@ -201,7 +202,7 @@ it(
     const [, kept] = /backup\/not-restored.*\n.*The old data is in backup (\S+)\.\n/.exec(failed.stderr) ?? [];
     expect(failed.status).toBe(3);
     await client.call('CONFIG', 'SET', 'maxmemory', '0');
-    expect(await run('restore', kept ?? '', '--from', 'my store', '--to', url, '--yes')).toMatchObject({ status: 0 });
+    expect(await run('restore', kept ?? '', '--store', 'my store', '--to', url, '--yes')).toMatchObject({ status: 0 });
     expect(String(await client.call('GET', 'a'))).toBe('1');
     client.close();
   },
@@ -214,15 +215,16 @@ it('a store that is named like a server is refused, with the option that was mea
   const restore = (...args: string[]) => runCommand(world, ['backup', 'restore', 'latest', ...args]);
   for (const [args, hint] of [
     [['--to', './saved'], 'Name them with --store'],
-    [['--to', 'saved', '--from', 'saved'], 'Name them with --store'],
+    [['--to', 'saved', '--store', 'saved'], 'Name them with --store'],
     [['--to', 's3://backups/shop'], 'Name them with --store'],
     [['--dir', 'saved'], 'Name it with --store'],
     [['--to', './data'], 'Did you mean --dir?'],
     [['--store', 'redis://127.0.0.1:1', '--dir', 'data'], 'Use a folder, or s3://bucket/prefix'],
   ] as const)
     expect(await restore(...args), args.join(' ')).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
-  for (const option of ['--store', '--to'])
-    expect((await runCommand(world, ['backup', 'show', id.slice(-6, -1), option, 'saved'])).stdout).toContain(id);
+  const show = (option: string) => runCommand(world, ['backup', 'show', id.slice(-6, -1), option, 'saved']);
+  expect((await show('--store')).stdout).toContain(id);
+  expect(await show('--to')).toMatchObject({ status: 2, stderr: expect.stringContaining('with --store') });
 });
 
 it('a store that does not exist is no empty one', async () => {
@@ -232,12 +234,8 @@ it('a store that does not exist is no empty one', async () => {
     ['/nonexistent/backups', '/nonexistent/backups'],
     ['s3://elsewhere/shop', 's3://elsewhere'],
   ] as const)
-    for (const [command, option] of [
-      ['backup list', '--to'],
-      ['backup prune', '--to'],
-      ['drill restore', '--from'],
-    ] as const) {
-      const run = await runCommand(world, [...command.split(' '), option, store], { environment });
+    for (const command of ['backup list', 'backup prune', 'drill restore']) {
+      const run = await runCommand(world, [...command.split(' '), '--store', store], { environment });
       expect(run, command).toMatchObject({
         status: 2,
         stdout: '',

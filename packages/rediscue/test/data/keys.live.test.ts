@@ -204,8 +204,7 @@ describe('rediscue keys delete', () => {
       await runCommand(world, ['keys', 'delete', 'tmp:*', `${url(server)}/3`, '--yes', '--json']),
     );
     expect(await client.call('EXISTS', 'tmp:1')).toBe(0);
-    // The name that version 0.1.0 used leads to the same file.
-    await runCommand(world, ['keys', 'load', kept.replace('deleted-keys/', 'deleted-keys-'), url(server), '--yes']);
+    await runCommand(world, ['keys', 'load', kept, url(server), '--yes']);
     expect(await client.call('EXISTS', 'tmp:1')).toBe(1);
     client.close();
   });
@@ -234,7 +233,7 @@ describe('rediscue keys delete', () => {
       deleted: 300,
     });
     for (const node of nodes) expect(await node.call('DBSIZE')).toBe(0);
-    expect(await runCommand(world, ['run', 'undo', '--yes'])).toMatchObject({
+    expect(await runCommand(world, ['undo', '--yes'])).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('300 keys restored'),
     });
@@ -265,7 +264,7 @@ it('rediscue keys expire only shortens', async () => {
     expect(seconds).toBeGreaterThan(0);
     expect(seconds).toBeLessThanOrEqual(most);
   }
-  expect((await runCommand(world, ['run', 'undo', document(run).run, '--yes'])).status).toBe(0);
+  expect((await runCommand(world, ['undo', document(run).run, '--yes'])).status).toBe(0);
   expect(await client.call('TTL', 's:never')).toBe(-1);
   expect(Number(await client.call('TTL', 's:late'))).toBeGreaterThan(3600);
   client.close();

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, freePort, projectFolder, startServer, World } from '../../../../testbed/index.ts';
+import { diagnoseProject } from '../../src/cli/commands/diagnose/diagnose-project.ts';
 import type { Context } from '../../src/common/command/context.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { byTools } from '../../src/diagnose/sources/probes/running/system.ts';
-import { diagnoseProject } from '../../src/run/commands/diagnose/diagnose-project.ts';
 import { program, rediscue } from '../run.ts';
 
 const code = 'app/running-with-other-settings';

@@ -88,12 +88,9 @@ describe.skipIf(!can('namespaces'))('a healthy server of the machine', () => {
     expect([status, stderr]).toEqual([0, '']);
   });
 
-  test('keeps exit code 2 and the error for a program', async () => {
+  test('has the same exit code for a program', async () => {
     const { status, stdout } = await besideApp('home', ['--json']);
-    expect([status, JSON.parse(stdout)]).toMatchObject([
-      2,
-      { error: { code: 'diagnose/no-target' }, report: { status: 'healthy' } },
-    ]);
+    expect([status, JSON.parse(stdout)]).toMatchObject([0, { status: 'healthy' }]);
   });
 
   test('is reported with exit code 2 and one line of advice, if no app is seen', async () => {

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectFolder, startServer, World } from '../../../../testbed/index.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 
 const saved = join(import.meta.dirname, 'runs');
 const password = 'cactus';
@@ -32,7 +32,7 @@ test('runs of an earlier release are listed, continued and undone', async () => 
   const folder = projectFolder(world, { '.env': declared });
   copyRuns(folder, server.port);
   const run = (...words: string[]) =>
-    runCommand(world, ['run', ...words], { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+    runCommand(world, callInGroup('run', words), { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
   const variables = () => readFileSync(join(folder, '.env'), 'utf8');
 
   const { stdout } = await run('history');

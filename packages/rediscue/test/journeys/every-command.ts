@@ -88,7 +88,7 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
     await call('watch --port 0', /watch\/folder-in-use/, 3);
     await call('watch open', /^http:\S+\/login\?code=\S+\n$/);
     await call('pause --for 1m', /paused/);
-    await call('resume', /no longer paused/);
+    await call('pause end', /no longer paused/);
     await call('pause end', /Nothing is paused/);
     await call('silence --rule memory-near-limit --for 1h', /is silenced/);
     await call('silence end', /Nothing is silenced/);
@@ -151,19 +151,19 @@ export function testEveryCommand(startMachine: (world: World) => Promise<Machine
 
     await call('config plan maxmemory=200mb', /200 MiB/);
     await call('config apply maxmemory=200mb --confirm-within 10m --yes', /unless you confirm/);
-    await call('config confirm', /Done/);
-    await call('config rollback --yes', /Undone/);
+    await call('run confirm', /Done/);
+    await call('undo --yes', /Undone/);
     await call('config drift', /what the files? says?/);
     await call('acl propose app --observe 1s', /No client/, 1);
     await call('acl plan reader -keys --observe 1s', /reader/);
     await call('acl apply reader -keys --observe 1s --yes', /reader/);
-    await call('acl rollback --yes', /Undone/);
+    await call('undo --yes', /Undone/);
     await call('acl drift', /users/);
     await call('drill rotation --yes', /No client was refused/);
     await call('acl rotate --yes', /\.env/);
     await call('run raise-memory-limit --set to=300MiB --yes', /300 MiB/);
-    await call('run history', /raise-memory-limit-1/);
-    await call('run undo --yes', /Undone/);
+    await call('history', /raise-memory-limit-1/);
+    await call('undo --yes', /Undone/);
     for (const command of ['confirm', 'resume', 'stop']) await call(`run ${command}`, /run\/nothing-to-do/, 2);
     await call('config apply hz=20 --yes', /hz/);
     await call('history', /config-2/);

@@ -37,7 +37,7 @@ test('an unconfirmed change is undone after its time, and a confirmed one stays'
   expect(applied).toMatchObject({ status: 0, stdout: expect.stringContaining('unless you confirm it') });
   await isUndone();
   // The server has its old limit a moment before the run is over.
-  await eventually('the history says so', async () => (await run('run', 'history')).stdout.includes('undone'));
+  await eventually('the history says so', async () => (await run('history')).stdout.includes('undone'));
   expect(await limit()).toBe(50);
   expect(await run('run', 'confirm')).toMatchObject({ status: 2 });
 
@@ -46,7 +46,7 @@ test('an unconfirmed change is undone after its time, and a confirmed one stays'
   expect((await run('run', 'raise-memory-limit', '90mb', '--yes')).stderr).toContain('waits to be confirmed');
   expect(await run('run', 'confirm')).toMatchObject({ status: 0 });
   expect(await limit()).toBe(80);
-  expect(await run('run', 'undo', '--yes')).toMatchObject({ status: 0 });
+  expect(await run('undo', '--yes')).toMatchObject({ status: 0 });
   expect(await limit()).toBe(50);
 });
 
@@ -65,7 +65,7 @@ test('after kill -9 of the command and of its guard, the next call undoes the ch
   process.kill(JSON.parse(readFileSync(guard, 'utf8')).pid, 'SIGKILL');
   await new Promise((resolve) => setTimeout(resolve, 2500));
   expect(await limit()).toBe(80);
-  const history = await run('run', 'history');
+  const history = await run('history');
   expect(history.stderr).toContain(`${id}: Nobody confirmed it, so it was undone`);
   expect(await limit()).toBe(50);
 });
@@ -82,7 +82,7 @@ test('the question on the terminal confirms it, or undoes it at once', async () 
   const kept = await call('y\r');
   expect(kept.text).toMatch(/Keep this change\? \[y\/N\] y\n✔ Done/);
   expect(await limit()).toBe(80);
-  await run('run', 'undo', '--yes');
+  await run('undo', '--yes');
 });
 
 test('a guard that took a run for interrupted at the moment of its end has to stay', async () => {
@@ -90,7 +90,7 @@ test('a guard that took a run for interrupted at the moment of its end has to st
   const context = unattendedContext({ environment, folder, signal: new AbortController().signal });
   expect(await takeBack(id, undefined, context)).toMatchObject({ isDone: false });
   expect(await limit()).toBe(80);
-  await run('run', 'undo', '--yes');
+  await run('undo', '--yes');
   expect(await takeBack(id, undefined, context)).toMatchObject({ isDone: true });
 });
 

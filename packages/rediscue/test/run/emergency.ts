@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { World } from '../../../../testbed/index.ts';
 import type { RunDocument } from '../../src/run/contract/documents.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 
 /** A project in which somebody runs a runbook. */
 export class Emergency {
@@ -38,7 +38,7 @@ export class Emergency {
    * after it.
    */
   async run(...args: string[]): Promise<RunDocument & { cured: string[]; seconds: number }> {
-    const { status, stdout, stderr, ms } = await this.#call('run', ...args, '--yes', '--json');
+    const { status, stdout, stderr, ms } = await this.#call(...callInGroup('run', args), '--yes', '--json');
     if (status !== 0) throw new Error(`rediscue run ${args.join(' ')} ended with ${status}: ${stderr}${stdout}`);
     const document = JSON.parse(stdout) as RunDocument;
     const [first = ''] = readFileSync(
@@ -55,7 +55,7 @@ export class Emergency {
 
   /** What a refused run says. */
   async refusal(...args: string[]): Promise<string> {
-    const { status, stderr } = await this.#call('run', ...args, '--yes');
+    const { status, stderr } = await this.#call(...callInGroup('run', args), '--yes');
     if (status === 0) throw new Error(`rediscue run ${args.join(' ')} was not refused`);
     return stderr;
   }

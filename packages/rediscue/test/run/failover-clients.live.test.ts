@@ -73,7 +73,7 @@ test('ioredis follows a failover by Sentinel, its undo and a drill, without an e
   const target = ['--target', `sentinel://${host}:${first.port}/mymaster`];
   await succeeds('run', 'promote-replica', ...target);
   await app.follows(replica.port);
-  await succeeds('run', 'undo', ...target);
+  await succeeds('undo', ...target);
   await app.follows(primary.port);
   await eventually('it has copied the primary', async () => String(await replica.call('INFO')).includes('status:up'));
   // The drill asks the Sentinel, which learns of the link only with its next INFO.
@@ -95,7 +95,7 @@ test('a failover is not done while an app that knows only the old primary gets R
   const { status, text } = await call('run', 'promote-replica', ...target);
   expect(status).not.toBe(0);
   expect(text).toMatch(/answers writes with READONLY\. \d clients? \(web.*Point your app to the new primary/);
-  await succeeds('run', 'undo', ...target);
+  await succeeds('undo', ...target);
   await app.follows(primary.port);
 });
 
@@ -113,7 +113,7 @@ test('ioredis follows a failover of a stack and its undo, without an error', asy
   });
   await succeeds('run', 'promote-replica');
   await app.follows((await stack.status()).primary?.port);
-  await succeeds('run', 'undo');
+  await succeeds('undo');
   await app.follows(primary?.port);
   expect(app.errors).toEqual([]);
 });

@@ -12,7 +12,7 @@ import {
   World,
 } from '../../../../testbed/index.ts';
 import type { RunDocument } from '../../src/run/contract/documents.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 
 const password = 'planted-q7Zk2vXw9R';
 const environment = { DOCKER_HOST: 'unix:///nonexistent' };
@@ -44,7 +44,7 @@ describe.runIf(can('namespaces'))('a fix of files, as a run', () => {
   afterEach(() => world.end());
 
   const run = (...args: string[]) =>
-    runCommand(world, ['run', ...args], { folder, through: network.exec, environment });
+    runCommand(world, callInGroup('run', args), { folder, through: network.exec, environment });
   const document = ({ stdout }: { stdout: string }): RunDocument => JSON.parse(stdout);
   const save = async () => document(await run('fix', '--dry-run', '--save-plan', '--json'));
   const text = () => readFileSync(join(folder, '.env'), 'utf8');

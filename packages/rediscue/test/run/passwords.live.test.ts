@@ -11,7 +11,7 @@ import {
 } from '../../../../testbed/index.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import type { RunDocument } from '../../src/run/contract/documents.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 import { SteadyClient } from '../steady-client.ts';
 
 let world: World;
@@ -37,13 +37,13 @@ async function causes(): Promise<string[]> {
 }
 
 async function run(...args: string[]): Promise<RunDocument> {
-  const answer = await call('run', ...args, '--yes', '--json');
+  const answer = await call(...callInGroup('run', args), '--yes', '--json');
   expect(answer).toMatchObject({ status: 0, stderr: '' });
   return JSON.parse(answer.stdout);
 }
 
 async function refusal(...args: string[]): Promise<string> {
-  const { status, stderr } = await call('run', ...args, '--yes');
+  const { status, stderr } = await call(...callInGroup('run', args), '--yes');
   expect(status).not.toBe(0);
   return stderr;
 }

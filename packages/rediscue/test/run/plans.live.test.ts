@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type Client, eventually, startServer, World } from '../../../../testbed/index.ts';
 import type { RunDocument } from '../../src/run/contract/documents.ts';
-import { rediscue, runCommand } from '../run.ts';
+import { callInGroup, rediscue, runCommand } from '../run.ts';
 import { fillMemory } from './fill.ts';
 
 let world: World;
@@ -24,7 +24,7 @@ beforeEach(async () => {
 });
 afterEach(() => world.end());
 
-const run = (...args: string[]) => runCommand(world, ['run', ...args], { folder, environment });
+const run = (...args: string[]) => runCommand(world, callInGroup('run', args), { folder, environment });
 const document = ({ stdout }: { stdout: string }): RunDocument => JSON.parse(stdout);
 const save = async (...values: string[]): Promise<string> =>
   document(await run('raise-memory-limit', ...values, '--dry-run', '--save-plan', '--json')).plan ?? '';

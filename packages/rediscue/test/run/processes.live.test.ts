@@ -2,7 +2,7 @@ import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { can, eventually, startServer, World } from '../../../../testbed/index.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 import { Site } from '../watch/site.ts';
 import { Emergency } from './emergency.ts';
 
@@ -70,7 +70,10 @@ test('the plan warns before a primary starts empty under a full replica, and no 
   const targets = `targets: { cache: '${site.url(6401)}', copy: '${site.url(6402)}' }`;
   writeFileSync(join(primary.folder, 'rediscue.yaml'), `${targets}\nwatch: { runbooks: [restart-redis] }\n`);
   const plan = (...args: string[]) =>
-    runCommand(world, ['run', ...args, '--dry-run'], { folder: primary.folder, through: site.network.exec });
+    runCommand(world, [...callInGroup('run', args), '--dry-run'], {
+      folder: primary.folder,
+      through: site.network.exec,
+    });
   const { stdout } = await plan('restart-redis');
   expect(stdout.replaceAll(/\s+/g, ' ')).toContain('its replica 127.0.0.1:6402 then deletes');
   const { stderr } = await plan('--automatic');

@@ -57,7 +57,7 @@ async function repairAndUndo(server: Server, runbook: string, ...values: string[
   const keys = Number(await server.call('DBSIZE'));
   expect(document(done).steps[1]?.result).toContain(`with ${keys.toLocaleString('en')} keys`);
 
-  const undone = await run(server, 'run', 'undo', '--yes', '--json');
+  const undone = await run(server, 'undo', '--yes', '--json');
   expect(document(undone)).toMatchObject({ outcome: 'undone', why: null });
   expect(filesOf(data)).toEqual(before);
   return keys;
@@ -172,7 +172,7 @@ test('a backup replaces the data of a server, running or not, and undo brings th
   });
   expect(await run(server, 'run', 'restore-backup', '--yes')).toMatchObject({ status: 0 });
   expect(await value()).toBe('then');
-  expect(await run(server, 'run', 'undo', '--yes')).toMatchObject({ status: 0 });
+  expect(await run(server, 'undo', '--yes')).toMatchObject({ status: 0 });
   expect(filesOf(join(server.folder, 'data'))).toEqual(before);
 });
 
@@ -206,7 +206,7 @@ test('keys of a snapshot that the server has ignored come back, beside newer one
   const done = await run(server, 'run', 'repair-snapshot', '--yes', '--json');
   expect(document(done)).toMatchObject({ outcome: 'done', remaining: [] });
   expect([await server.call('DBSIZE'), String(await server.call('GET', 'order:1'))]).toEqual([1000, 'new']);
-  expect(await run(server, 'run', 'undo', '--yes')).toMatchObject({ status: 0 });
+  expect(await run(server, 'undo', '--yes')).toMatchObject({ status: 0 });
   expect(await server.call('DBSIZE')).toBe(1);
 });
 

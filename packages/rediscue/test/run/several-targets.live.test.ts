@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { projectFolder, startServer, World } from '../../../../testbed/index.ts';
 import type { RunbooksDocument, RunDocument } from '../../src/run/contract/documents.ts';
-import { runCommand } from '../run.ts';
+import { callInGroup, runCommand } from '../run.ts';
 
 const password = 'planted-q7Zk2vXw9R';
 
@@ -14,7 +14,7 @@ test('of several targets, one is chosen by the name that reports give it, withou
   const folder = projectFolder(world, { '.env': `REDIS_URL=${urls[0]}\nQUEUE_REDIS_URL=${urls[1]}\n` });
   const run = async (...args: string[]) => {
     const options = { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } };
-    return JSON.parse((await runCommand(world, ['run', ...args, '--json'], options)).stdout);
+    return JSON.parse((await runCommand(world, [...callInGroup('run', args), '--json'], options)).stdout);
   };
   const { targets }: RunbooksDocument = await run();
   expect(targets).toEqual(

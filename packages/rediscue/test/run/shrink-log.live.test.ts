@@ -108,7 +108,7 @@ test.each(['linked', 'missing'])('after kill -9 of Redis, undo copies a %s part 
   const { uid, mode } = lstatSync(part);
   expect(await runUntilMoved(() => sleep(300).then(crash))).toContain('Copy it back before you start Redis');
   if (state === 'missing') rmSync(part);
-  expect(await diagnosis()).toContain('rediscue run undo free-disk-space-1');
+  expect(await diagnosis()).toContain('rediscue undo free-disk-space-1');
   writeFileSync(join(disk, 'other'), randomBytes(1024 ** 2));
   await emergency.refusal('undo');
   rmSync(join(disk, 'other'));

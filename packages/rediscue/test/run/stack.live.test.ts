@@ -41,12 +41,12 @@ test('the supervisor of a stack fails over, restarts a node, and undoes both', a
   const first = await primary();
   const promoted = await call('run', 'promote-replica');
   expect((await primary())?.name).not.toBe(first?.name);
-  await call('run', 'undo', promoted.id);
+  await call('undo', promoted.id);
   expect((await primary())?.name).toBe(first?.name);
 
   await call('failover');
   expect((await primary())?.name).not.toBe(first?.name);
-  await call('run', 'undo');
+  await call('undo');
   expect((await primary())?.name).toBe(first?.name);
 
   const { nodes } = await stack.status();

@@ -19,16 +19,16 @@ test('a rollback that is repeated after a failure means the same change', option
   declare({ cache: `redis://127.0.0.1:${server.port}` });
   for (const setting of ['hz=20', 'tcp-keepalive=20']) await run(`config apply ${setting}`);
   await server.call('ACL', 'SETUSER', 'default', '-config');
-  const failed = await run('config rollback');
+  const failed = await run('undo');
   expect(failed.stdout + failed.stderr).not.toContain('is 20 now');
   await server.call('ACL', 'SETUSER', 'default', '+@all');
   await server.call('CONFIG', 'SET', 'tcp-keepalive', '30');
-  expect((await run('config rollback')).stdout).toContain('the change before it: rediscue undo config-1');
+  expect((await run('undo')).stdout).toContain('the change before it: rediscue undo config-1');
   expect((await runCommand(world, ['history'])).stdout).toMatch(/config-2 .* undo incomplete/);
   await server.call('CONFIG', 'SET', 'tcp-keepalive', '20');
-  expect(JSON.parse((await run('config rollback --json')).stdout)).toMatchObject({ id: 'config-2', why: null });
+  expect(JSON.parse((await run('undo --json')).stdout)).toMatchObject({ id: 'config-2', why: null });
   declare({ cache: `unix://${join(world.folder, 'other.sock')}` });
-  expect((await run('config rollback')).stderr).toContain('run/other-target');
+  expect((await run('undo')).stderr).toContain('run/other-target');
 });
 
 test('a run that was killed before its first change can be ended without doing it', options, async () => {

@@ -138,7 +138,7 @@ test('a stack of an earlier release gets the address at its next `up`, and no se
 
 test('other commands still mean the stack, and not what its app may do', async () => {
   const environment = parseEnv(readFileSync(join(stack.folder, 'connect.env'), 'utf8')) as Record<string, string>;
-  const { status, stdout } = await runCommand(world, ['backup', 'create', '--to', 'backups', '--json'], {
+  const { status, stdout } = await runCommand(world, ['backup', 'create', '--store', 'backups', '--json'], {
     environment,
   });
   expect({ status, keys: JSON.parse(stdout).keys }).toEqual({ status: 0, keys: 1 });

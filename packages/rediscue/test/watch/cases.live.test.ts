@@ -152,7 +152,7 @@ describe.skipIf(!can('namespaces'))('what users have', () => {
     await askUntil('the fault is known', async () => /6407.*paused/s.test(await alerts()));
     expect(await alerts()).toMatch(/Everything is paused until .+: upgrade/);
     expect(project.messages()).toEqual([]);
-    expect(await run('resume')).toBe('0 Everything is no longer paused.\n ');
+    expect(await run('pause', 'end')).toBe('0 Everything is no longer paused.\n ');
     expect(await project.next('opened', { subject: '127.0.0.1:6407' })).toMatchObject({ wake: 'page' });
     expect((await project.next('opened', { subject: 'heartbeat' })).headline).toContain('NOT_SET');
     await askUntil('the timeline has the pause', async () => {

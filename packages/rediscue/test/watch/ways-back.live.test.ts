@@ -156,7 +156,7 @@ test('silences and pauses are the same on the page and on the command line', asy
     pauses: [{ group: null, reason: 'upgrade' }],
   });
   expect((await agent.post('pauses/end', {})).document).toMatchObject({ pauses: [] });
-  expect(await agent.command('resume')).toContain('Nothing is paused');
+  expect(await agent.command('pause', 'end')).toContain('Nothing is paused');
   const { silences } = (await agent.get<{ silences: { id: string }[] }>('alerts')).document;
   for (const each of silences) await agent.command('silence', 'end', each.id);
 
@@ -170,7 +170,7 @@ test('silences and pauses are the same on the page and on the command line', asy
   const { pauses } = (await agent.get<Overview>('overview')).document;
   expect(pauses.join()).toMatch(/Automatic runs are paused until \S+, by the dashboard: we do it by hand\./);
   expect(await agent.command('alerts')).toContain('Automatic runs are paused until');
-  expect(JSON.parse(await agent.command('resume', '--runs', '--json'))).toEqual({
+  expect(JSON.parse(await agent.command('pause', 'end', '--runs', '--json'))).toEqual({
     schema: 1,
     pauses: [],
     runsPaused: null,

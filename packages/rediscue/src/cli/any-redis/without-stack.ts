@@ -4,7 +4,7 @@ import { clean } from '../../common/text/layout.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { isOfStack } from '../../diagnose/targets/own-stack.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { findTargets } from '../../run/commands/diagnose/find-targets.ts';
+import { findTargets } from '../../run/diagnose/find-targets.ts';
 import { ownStack } from '../../run/diagnose/own-stack.ts';
 import type { Call, Command, Outcome, World } from '../command.ts';
 import { statusWithoutStack } from './status.ts';

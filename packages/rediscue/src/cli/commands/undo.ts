@@ -17,5 +17,5 @@ export default defineCommand({
     { command: 'rediscue undo raise-memory-limit-1', what: 'Set the old limit again.' },
   ],
   tidiesUp: true,
-  run: async (call, world) => (await import('../run/index.ts')).runUndoChange(call, world),
+  run: async (call, world) => (await import('../run/index.ts')).runUndo(call, world),
 });

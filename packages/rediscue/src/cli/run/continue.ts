@@ -8,19 +8,14 @@ import { runCallbacks, showRun } from './callbacks.ts';
 
 type ContinueCall = Call<typeof continueOptions> & { options: { 'accept-data-loss'?: boolean } };
 
-export function continueRequest({ arguments: [run], options }: ContinueCall, world: World): UndoRequest {
+function continueRequest({ arguments: [run], options }: ContinueCall, world: World): UndoRequest {
   const { target, yes, 'accept-data-loss': acceptsDataLoss = false } = options;
   return { run, target, yes, acceptsDataLoss, ...runCallbacks(options, world) };
 }
 
 export async function runUndo(call: ContinueCall, world: World): Promise<Outcome> {
-  return showRun(await undoRun(continueRequest(call, world), world), call.options, world);
-}
-
-/** Without an ID, `run undo` means the last run, even if nothing of it is left to undo. `undo` goes further back. */
-export async function runUndoChange(call: ContinueCall, world: World): Promise<Outcome> {
   const [run = await newestUndoable(world)] = call.arguments;
-  return runUndo({ ...call, arguments: [run] }, world);
+  return showRun(await undoRun({ ...continueRequest(call, world), run }, world), call.options, world);
 }
 
 export async function runResume(call: ContinueCall, world: World): Promise<Outcome> {

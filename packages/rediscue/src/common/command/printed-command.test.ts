@@ -30,7 +30,7 @@ test.each([
   ['  rediscue diagnose --service web', ''],
   ['  rediscue run restart-service --set cloud=railway', ''],
   ['  rediscue run fix', ''],
-  ['End the pause: rediscue resume', ''],
+  ['End the pause: rediscue pause end', ''],
   ["  cd '/srv/my shop' && rediscue run stop-writes", ' --target cache'],
 ])('%s', (line, added) => {
   expect(textFor(`Before\n${line}\nAfter\n`, cache)).toBe(`Before\n${line}${added}\nAfter\n`);

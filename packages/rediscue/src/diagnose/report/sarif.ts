@@ -87,11 +87,7 @@ function result(report: Report, finding: Finding, ruleIndex: number, within: str
       ].join('\n'),
     },
     locations: locations(places, finding.target, within),
-    partialFingerprints: {
-      // Results that a code host knows from version 0.1 have this one alone; several may share it.
-      'rediscueFinding/v1': [finding.code, finding.target ?? '', places[0]?.file ?? ''].join('|'),
-      'rediscueFinding/v2': finding.key,
-    },
+    partialFingerprints: { 'rediscueFinding/v2': finding.key },
     properties: {
       severity: finding.severity,
       basis: finding.basis,

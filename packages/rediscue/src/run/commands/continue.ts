@@ -83,7 +83,7 @@ export const changingSteps = ({ operations, steps }: RunRecord): (Description & 
     );
 
 /** Also after an undo that failed: whoever repeats that means this run, and not the one before. */
-export const isInEffect = (record: RunRecord): boolean =>
+const isInEffect = (record: RunRecord): boolean =>
   record.outcome !== 'undone' || runDocument(record, false).can.includes('undo');
 
 /** What clients would notice of an undo. */

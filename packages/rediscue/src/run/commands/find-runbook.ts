@@ -2,18 +2,16 @@ import { similarWords } from '../../common/text/nearest-word.ts';
 import { printable } from '../../common/text/printable.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { Runbook } from '../plan/runbook.ts';
-import { aliases } from '../runbooks/index.ts';
 
 /** Throws `run/unknown-runbook`. */
-export function findRunbook(text: string, runbooks: readonly Runbook[]): Runbook {
-  const name = (Object.hasOwn(aliases, text) && aliases[text]) || text;
-  const found = runbooks.find((runbook) => runbook.name === text || runbook.name === name);
+export function findRunbook(name: string, runbooks: readonly Runbook[]): Runbook {
+  const found = runbooks.find((runbook) => runbook.name === name);
   if (found !== undefined) return found;
   const [nearest = null] = similarWords(
     name,
     runbooks.map((runbook) => runbook.name),
   );
-  throw runErrors.unknownRunbook({ name: printable(text), nearest });
+  throw runErrors.unknownRunbook({ name: printable(name), nearest });
 }
 
 /**

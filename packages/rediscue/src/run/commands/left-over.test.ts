@@ -24,7 +24,7 @@ test('a second fault is named, and is no failure of the run', () => {
 
 test('a failing link is named, also if no critical cause is left', () => {
   const after = (mark: 'fails' | 'risk') =>
-    leftOver(run, [{ ...refused, isCritical: false }], [], { mark, sentence: 'web gets errors from Redis', exit: 1 });
+    leftOver(run, [{ ...refused, isCritical: false }], [], { mark, sentence: 'web gets errors from Redis' });
   expect(after('fails')).toMatchObject({ remaining: [], others: ['web gets errors from Redis.'] });
   expect(after('risk').others).toEqual([]);
 });

@@ -18,7 +18,7 @@ import { activeTunnel } from '../../diagnose/sources/probes/tunnel.ts';
 import { endpointAt } from '../../redis/target/index.ts';
 import { stackCommandErrors } from '../../stack/commands/errors.ts';
 import type { LogSelection } from '../../stack/commands/logs.ts';
-import { type InspectRequest, inspect } from './diagnose/inspect.ts';
+import { type InspectRequest, inspect } from '../diagnose/inspect.ts';
 
 interface TargetLogs {
   entries: { at: string; name: string; text: string }[];

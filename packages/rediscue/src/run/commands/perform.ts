@@ -187,7 +187,7 @@ const undoNow = async (
   status: 130,
 });
 
-/** The journal stays open: `run resume` and `run undo` go on from there. */
+/** The journal stays open: `run resume` and `undo` go on from there. */
 function interrupted({ record }: Journal, lockouts: Verdict['harms'], error?: unknown): EndedRun {
   // A restore of keys names the copies of all its attempts. Other steps know only of this attempt.
   const namesCopies = record.operations.every(({ kind }) => kind === 'restore-keys');

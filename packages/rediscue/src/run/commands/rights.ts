@@ -7,14 +7,11 @@ import { rulesAllowing } from '../acl/index.ts';
 import { runErrors } from '../contract/errors.ts';
 import { isAllowed } from '../guard/consent.ts';
 import { forgottenServers, notReached } from '../harms/unreached.ts';
-import { readRuns, runsOf } from '../journal/records.ts';
-import { setRights } from '../operations/set-rights.ts';
 import { seenStarts } from '../saving/arguments.ts';
 import { planChange, stepsFor, type UserChange } from '../users/change.ts';
 import { changeDocument } from '../users/document.ts';
 import { beginRun } from './begin.ts';
-import { type ContinueRequest, isInEffect, undoRun } from './continue.ts';
-import type { EndedRun, RightsPlan, RunContext, RunResult, StartRequest } from './contract.ts';
+import type { EndedRun, RightsPlan, RunContext, StartRequest } from './contract.ts';
 import { prepareChange } from './prepare.ts';
 import { observing, withGroup } from './rights-group.ts';
 import { meantBy, survey } from './survey.ts';
@@ -85,20 +82,6 @@ export async function changeRights(request: RightsRequest, context: RunContext):
   const run = { runbook, plan: { title, operations, caveats, unsaved }, target, before, starts, causes: [] };
   const acceptsErrors = breaksClients || change.servers.every(({ effect }) => !effect.to.isOn);
   return beginRun(run, { named, by: 'person' }, { ...request, before, acceptsErrors }, context);
-}
-
-/** Undoes a change of rights, by default the last one. */
-export async function rollBackRights(request: ContinueRequest, context: RunContext): Promise<RunResult> {
-  const last = readRuns(runsOf(context.folder)).find(
-    (record) =>
-      record.runbook === runbook.name &&
-      isInEffect(record) &&
-      record.operations.some(({ kind }) => kind === setRights.kind),
-  );
-  const run = request.run ?? last?.id;
-  if (run === undefined)
-    throw runErrors.nothingToDo({ id: 'acl rollback', why: 'has nothing to undo: no rights were changed here' });
-  return undoRun({ ...request, run }, context);
 }
 
 interface PlannedChange {

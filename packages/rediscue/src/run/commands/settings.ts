@@ -4,18 +4,16 @@ import type { RunDocument } from '../contract/documents.ts';
 import { runErrors } from '../contract/errors.ts';
 import { lossKey } from '../engine/document.ts';
 import { isAllowed, refuseUnacceptedLoss } from '../guard/consent.ts';
-import { readRun, readRuns, runsOf } from '../journal/records.ts';
+import { readRun, runsOf } from '../journal/records.ts';
 import { config } from '../runbooks/config.ts';
 import { lossAtRestart } from '../saving/losses.ts';
 import type { SettingsPlan } from '../settings/plan.ts';
 import { beginRun } from './begin.ts';
-import { isInEffect, recordOf, type UndoRequest, undoRun } from './continue.ts';
-import type { EndedRun, RunContext, RunResult, StartRequest } from './contract.ts';
+import type { EndedRun, RunContext, StartRequest } from './contract.ts';
 import { planDocument } from './plan-document.ts';
 import { type PlannedRun, planRun } from './plan-run.ts';
 import { prepareChange } from './prepare.ts';
 import { meantBy, type ProjectSurvey, survey } from './survey.ts';
-import { namedAgain } from './target-of-run.ts';
 
 export interface SettingsRequest extends StartRequest {
   /** Each as `NAME=VALUE`. */
@@ -75,25 +73,6 @@ function kept(ended: EndedRun, plan: SettingsPlan): SettingsResult {
   const notes = [...new Set([...plan.left, ...plan.byHand, ...(plan.warnings ?? []), ...ended.document.notes])];
   const document = { ...ended.document, notes };
   return { ...ended, status: plan.left.length > 0 ? 1 : ended.status, document, kept: plan };
-}
-
-/**
- * Undoes a change of settings, by default the last one. With `checks`, `problems` has what stops the app afterwards.
- */
-export async function rollBackSettings(
-  request: UndoRequest & { checks: boolean },
-  context: RunContext,
-): Promise<RunResult & { problems?: string[] }> {
-  const runs = runsOf(context.folder);
-  const changes = readRuns(runs).filter(({ runbook }) => runbook === config.name);
-  const record = request.run === undefined ? changes.find(isInEffect) : recordOf(request.run, runs);
-  if (record === undefined) throw runErrors.nothingToDo({ id: 'this project', why: 'has no change to set back' });
-  const result = await undoRun({ ...request, run: record.id }, context);
-  if (result.status !== 0 || recordOf(record.id, runs).outcome !== 'undone' || !request.checks) return result;
-  const again = await namedAgain(record, request.target, context);
-  const { causes } = await survey(again ?? record.named, context);
-  const problems = causes.filter(({ isCritical, target }) => isCritical && [null, record.target].includes(target));
-  return { ...result, problems: problems.map(({ summary }) => summary) };
 }
 
 function ifUnneeded(error: unknown): SettingsResult {

@@ -23,7 +23,7 @@ export interface Description {
   effect: Effect;
   /** What it saves before: `the deleted keys`. */
   saves?: string;
-  /** What `run undo` does; null if it can't be undone. It begins with `Nothing:` if there is no need. */
+  /** What `undo` does; null if it can't be undone. It begins with `Nothing:` if there is no need. */
   undo: string | null;
   /** Only root may do it. */
   needsRoot?: true;

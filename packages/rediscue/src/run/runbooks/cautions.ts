@@ -6,7 +6,6 @@ export const cautions: Readonly<Record<string, string>> = {
   'contain-breach': "Closed connections can't be brought back: clients connect again. Nor can an intruder's folder.",
   'flush-scripts': "This can't be undone: clients have to load their scripts again.",
   'free-disk-space': "It moves temporary files away, or deletes them. Deleted files can't be brought back.",
-  'kill-client': "Closed connections can't be brought back: clients connect again.",
   'kill-clients': "Closed connections can't be brought back: clients connect again.",
   'kill-script': "This can't be undone: a stopped script has to run again.",
   'promote-replica': 'Writes that the replica has not received yet may be lost.',

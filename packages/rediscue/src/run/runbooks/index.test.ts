@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cautions } from './cautions.ts';
-import { aliases, runbooks } from './index.ts';
+import { runbooks } from './index.ts';
 
-const names = [...runbooks.map(({ name }) => name), ...Object.keys(aliases)];
+const names = runbooks.map(({ name }) => name);
 
 /** The names that `pattern` captures in the sources of a folder and that no runbook has, each with its file. */
 function unknownNames(path: string, pattern: RegExp): string[] {

@@ -77,10 +77,3 @@ export const runbooks: readonly Runbook[] = [
   trimStream,
   updateRedis,
 ];
-
-/** Names that earlier releases printed. */
-export const aliases: Readonly<Record<string, string>> = {
-  'restore-snapshot': 'repair-snapshot',
-  'fix-append-only-file': 'repair-log',
-  'kill-client': 'kill-clients',
-};

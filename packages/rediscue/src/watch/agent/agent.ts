@@ -1,8 +1,8 @@
 import { hostname } from 'node:os';
 import { rememberedTunnels, restoreTunnels } from '../../diagnose/sources/probes/identity/tunnels.ts';
 import type { Traffic } from '../../facts/servers/traffic.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
 import { readTraces } from '../../run/diagnose/drill-traces.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { ApplicationErrors, type ApplicationState } from '../applications/errors.ts';
 import { watchApplications } from '../applications/index.ts';
 import { connectedTo } from '../clients/connected.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseTarget } from '../../redis/target/index.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { chooseTargets, maxTargetsAtOnce } from './choose-targets.ts';
 
 const found = Array.from({ length: 120 }, (_, index): ProjectTarget => {

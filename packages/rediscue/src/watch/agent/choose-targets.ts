@@ -1,4 +1,4 @@
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 
 /** A target by its name in reports, and as it is typed. */
 export interface ChosenTarget {

@@ -1,4 +1,4 @@
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { TimelineEvent } from '../store/tables/events.ts';
 import type { PlannedServer } from './plan.ts';
 

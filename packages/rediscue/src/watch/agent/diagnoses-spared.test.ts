@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { agentClock } from './clock.ts';
 import { Diagnoses } from './diagnoses.ts';
 

@@ -3,7 +3,7 @@ import type { Report } from '../../diagnose/report/contract.ts';
 import type { LostReplica } from '../../diagnose/sources/probes/lost-replica.ts';
 import type { KnownQueues } from '../../facts/queues/queues.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { errorOf } from '../calls/call.ts';
 import { watchErrors } from '../errors.ts';
 import type { Diagnosis } from '../incidents/root-cause.ts';

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { basename } from 'node:path';
 import { quoted } from '../../common/text/quoted.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Diagnosis } from '../incidents/index.ts';
 import { channelContextOf } from '../notices/channels.ts';
 import { ProxySearch } from '../proxy/search.ts';

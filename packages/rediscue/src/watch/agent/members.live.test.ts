@@ -10,7 +10,7 @@ import {
   World,
 } from '../../../../../testbed/index.ts';
 import { endpointAt, parseTarget } from '../../redis/target/index.ts';
-import { findTargets } from '../../run/commands/diagnose/find-targets.ts';
+import { findTargets } from '../../run/diagnose/find-targets.ts';
 import { agentClock } from './clock.ts';
 import { Members } from './members.ts';
 import { type PlannedServer, plan } from './plan.ts';

@@ -4,7 +4,7 @@ import { isOwnMachine } from '../../common/network/own-machine.ts';
 import { isPlaceholder } from '../../facts/servers/info.ts';
 import { configuredName } from '../../facts/targets/source-name.ts';
 import { type Endpoint, endpointAt, reachedPort, type Target } from '../../redis/target/index.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import { type ProxyAddress, proxiesOf, throughSentinels } from '../proxy/planned.ts';
 import type { Subject } from '../subject.ts';
 import { type KnownTargets, nothingKnown } from './known-targets.ts';

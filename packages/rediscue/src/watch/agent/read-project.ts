@@ -7,7 +7,7 @@ export async function readProject(question: CommandEnvironment & { targets?: rea
   const { folder, environment, targets } = question;
   // The copy reads every setting, so a path with an unset variable is refused here, and not while it is sent.
   if (targets === undefined) return { settings: structuredClone((await loadConfig(folder))?.settings ?? {}) };
-  const { findTargets } = await import('../../run/commands/diagnose/find-targets.ts');
+  const { findTargets } = await import('../../run/diagnose/find-targets.ts');
   return { targets: await findTargets({ folder, environment, targets }, { mayLackToken: true }) };
 }
 

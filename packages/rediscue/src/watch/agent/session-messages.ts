@@ -1,7 +1,7 @@
 import type { RediscueError } from '../../common/errors/errors.ts';
 import type { Settings } from '../../config/schema/index.ts';
 import type { SentCommands } from '../../redis/sent-commands.ts';
-import type { ProjectTarget } from '../../run/commands/diagnose/find-targets.ts';
+import type { ProjectTarget } from '../../run/diagnose/find-targets.ts';
 import type { Answer as CallAnswer, RequestOf } from '../calls/contract.ts';
 
 // Messages between the agent and the process that runs commands for it (`cli/session.ts`).

@@ -25,7 +25,7 @@ interface Calls {
   'run plan': { request: Pick<RunRequest, 'runbook' | 'target' | 'values'>; document: RunDocument };
   /** Does a saved plan. Like undo and resume, it doesn't ask: a person has pressed its button. */
   'run start': { request: { plan: string }; document: RunDocument };
-  'run undo': { request: { run: string }; document: RunDocument };
+  undo: { request: { run: string }; document: RunDocument };
   'run resume': { request: { run: string }; document: RunDocument };
   'run automatic': { request: Record<string, never>; document: Pick<RunResult, 'status' | 'document'> };
   audit: { request: Record<string, never>; document: Report };

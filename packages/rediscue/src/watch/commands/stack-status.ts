@@ -3,9 +3,9 @@ import { isSerious, traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { ReportedHarm, RootCause } from '../../diagnose/report/contract.ts';
 import { itemsOf } from '../../diagnose/report/same-cause.ts';
 import { notableHarm } from '../../diagnose/report/text/harm.ts';
-import { inspectStack } from '../../run/commands/diagnose/inspect.ts';
 import type { StatusResult } from '../../run/commands/stack/status.ts';
 import { historyOf } from '../../run/diagnose/history.ts';
+import { inspectStack } from '../../run/diagnose/inspect.ts';
 import { readHistory } from './history.ts';
 
 export interface DiagnosedStatus extends StatusResult {

@@ -3,7 +3,7 @@ import { isRediscueError } from '../../common/errors/errors.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
 import { roleOf } from '../../diagnose/judge/causes/live/topology.ts';
 import type { Report, RootCause } from '../../diagnose/report/contract.ts';
-import { type InspectedServer, type InspectRequest, inspect } from '../../run/commands/diagnose/inspect.ts';
+import { type InspectedServer, type InspectRequest, inspect } from '../../run/diagnose/inspect.ts';
 import { statusOf } from '../agent/status.ts';
 import { currentProblems } from '../incidents/current.ts';
 import { incidentDocument } from '../server/api/incident-document.ts';

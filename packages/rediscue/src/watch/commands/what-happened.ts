@@ -2,7 +2,7 @@ import type { Context } from '../../common/command/context.ts';
 import { errors, isRediscueError } from '../../common/errors/errors.ts';
 import type { Report, ReportedHarm } from '../../diagnose/report/contract.ts';
 import type { NotChecked } from '../../facts/index.ts';
-import type { InspectRequest } from '../../run/commands/diagnose/inspect.ts';
+import type { InspectRequest } from '../../run/diagnose/inspect.ts';
 import type { incidentDocument } from '../server/api/incident-document.ts';
 import type { Incident } from '../store/tables/incidents.ts';
 import { readHistory } from './history.ts';
@@ -50,7 +50,7 @@ const fromServers = ({ report, ...remembered }: Remembered): Happenings => ({
 
 /** Throws if no server answers INFO: that nothing was found would then mean nothing. */
 async function ask(request: InspectRequest, context: Context): Promise<Remembered> {
-  const { inspect } = await import('../../run/commands/diagnose/inspect.ts');
+  const { inspect } = await import('../../run/diagnose/inspect.ts');
   const { unreadHarm } = await import('../../diagnose/judge/causes/harm/unread.ts');
   const { report, servers } = await inspect(request, context);
   const isTurnedAway = report.harm?.some(({ kind, reason }) => kind === 'connections-refused' && reason === null);

@@ -27,7 +27,7 @@ export interface PlanRequest {
   values: Readonly<Record<string, string>>;
 }
 
-type RunCall = 'run start' | 'run undo' | 'run resume';
+type RunCall = 'run start' | 'undo' | 'run resume';
 
 const everyMs = 100;
 const listMs = 30_000;
@@ -99,7 +99,7 @@ export class ProjectRuns {
   }
 
   undo(id: string): Promise<RunDocument> {
-    return this.#again('run undo', id);
+    return this.#again('undo', id);
   }
 
   resume(id: string): Promise<RunDocument> {
@@ -113,7 +113,7 @@ export class ProjectRuns {
     return run;
   }
 
-  #again(name: 'run undo' | 'run resume', id: string): Promise<RunDocument> {
+  #again(name: 'undo' | 'run resume', id: string): Promise<RunDocument> {
     const before = readRun(this.#runs, id).resumedAt;
     const call = callDetached(name, { run: id }, this.#options);
     return this.#begin(call, () => (readRun(this.#runs, id).resumedAt === before ? null : id));

@@ -9,7 +9,7 @@ const tooFull: Partial<Scene> = {
 
 /** Changes of settings. */
 export const settingScenes: readonly Scene[] = [
-  { command: 'config apply maxmemory=300mb maxmemory-policy=allkeys-lru', isRepeatable: true, undo: 'config rollback' },
+  { command: 'config apply maxmemory=300mb maxmemory-policy=allkeys-lru', isRepeatable: true },
   { command: 'run config timeout=600' },
   { command: 'config apply appendonly=yes', config: { save: '3600 1' }, isRepeatable: true },
   {

@@ -13,7 +13,7 @@ async function addOldPassword({ stage }: Props): Promise<void> {
 
 /** Changes of rights and passwords. */
 export const userScenes: readonly Scene[] = [
-  { command: 'acl apply reports -@hash --observe 0s', config: reports, isRepeatable: true, undo: 'acl rollback' },
+  { command: 'acl apply reports -@hash --observe 0s', config: reports, isRepeatable: true },
   { command: 'run deny-command KEYS --set user=reports', config: reports },
   { command: 'acl rotate --reconnect', files: restartable, isRepeatable: true },
   { command: 'drill rotation --reconnect', files: restartable, undo: null },

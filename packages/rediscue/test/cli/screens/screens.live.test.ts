@@ -77,8 +77,8 @@ describe.skipIf(!can('namespaces') || !has(' v=7.0.'))('on a terminal with 80 co
   screen('run-list', 'run', { isLong: true });
   screen('run-plan', 'run raise-memory-limit --set to=64MiB --dry-run');
   screen('run-done', 'run raise-memory-limit --set to=64MiB', { keys: yes });
-  screen('run-undo', 'run undo', { keys: yes });
-  screen('run-history', 'run history');
+  screen('undo', 'undo', { keys: yes });
+  screen('history', 'history');
 
   screen('keys', 'keys', {
     given: () => {
@@ -119,7 +119,7 @@ describe.skipIf(!can('namespaces') || !has(' v=7.0.'))('on a terminal with 80 co
     },
   });
   screen('config-apply', 'config apply maxmemory=64mb maxmemory-policy=allkeys-lru', { keys: yes });
-  screen('config-rollback', 'config rollback', { keys: yes });
+  screen('config-undo', 'undo', { keys: yes });
   screen('config-drift', 'config drift', {
     given: () => laptop.redis(6410, 'CONFIG', 'SET', 'maxmemory', '48mb'),
   });

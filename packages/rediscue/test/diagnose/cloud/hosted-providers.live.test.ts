@@ -9,7 +9,7 @@ import { app } from '../../../src/diagnose/sources/cloud/azure/resources.fixture
 import { AzureServer } from '../../../src/diagnose/sources/cloud/azure/server.fixture.ts';
 import { googleCloud } from '../../../src/diagnose/sources/cloud/google/google-cloud.fixture.ts';
 import type { RunDocument } from '../../../src/run/contract/documents.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 import { api, definition } from './aws-account.ts';
 
 const oldUrl = 'redis://default:Zt4uWm8Kq2Lx@old.example:6379';
@@ -62,7 +62,7 @@ describe.each(Object.entries(providers))('a service at %s', (cloud, start) => {
     mkdirSync(folder);
     const run = async (...args: string[]) => {
       const asked = { folder, environment: { DOCKER_HOST: 'unix:///nonexistent', NEW_URL: newUrl, ...environment } };
-      const { stdout, stderr } = await runCommand(world, ['run', ...args, '--json', '--yes'], asked);
+      const { stdout, stderr } = await runCommand(world, [...callInGroup('run', args), '--json', '--yes'], asked);
       expect(stdout + stderr).not.toMatch(/Zt4uWm8K|Rb7nYc3V/);
       return stdout.startsWith('{') ? (JSON.parse(stdout) as RunDocument) : stdout + stderr;
     };

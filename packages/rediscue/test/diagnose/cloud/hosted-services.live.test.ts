@@ -5,7 +5,7 @@ import { eventually, World } from '../../../../../testbed/index.ts';
 import { type HostedService, RailwayServer } from '../../../src/diagnose/sources/cloud/railway/server.fixture.ts';
 import type { RunDocument } from '../../../src/run/contract/documents.ts';
 import { onTerminal } from '../../on-terminal.ts';
-import { rediscue, runCommand } from '../../run.ts';
+import { callInGroup, rediscue, runCommand } from '../../run.ts';
 
 const oldUrl = 'redis://default:Zt4uWm8Kq2Lx@old.example:6379';
 const newUrl = 'redis://default:Rb7nYc3Vd9Hs@new.example:6379';
@@ -27,7 +27,7 @@ beforeEach(async () => {
 afterEach(() => world.end());
 
 async function run(...args: string[]): Promise<{ status: number; run: RunDocument; said: string }> {
-  const { status, stdout, stderr } = await runCommand(world, ['run', ...args, '--json', '--yes'], {
+  const { status, stdout, stderr } = await runCommand(world, [...callInGroup('run', args), '--json', '--yes'], {
     folder,
     environment,
   });
@@ -122,7 +122,7 @@ describe('set-variable', () => {
     expect((await run(...toNew)).status).toBe(0);
     railway.deployMs = 1500;
     const deployments = web.deployments.length;
-    await rediscue(world, ['run', 'undo', '--yes'], {
+    await rediscue(world, ['undo', '--yes'], {
       folder,
       environment,
       during: async (pid) => {

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { eventually, linkUp, type Server, startServer, World } from '../../../../../testbed/index.ts';
 import { AclDriftDocument, AclPlanDocument, AclProposalDocument } from '../../../src/run/acl/contract.ts';
 import type { RunDocument } from '../../../src/run/contract/documents.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 import { Application } from './application.ts';
 
 const world = new World();
@@ -44,7 +44,7 @@ async function reset(...rules: string[]): Promise<void> {
 }
 
 const acl = (...args: string[]) =>
-  runCommand(world, ['acl', ...args], {
+  runCommand(world, callInGroup('acl', args), {
     environment: { REDIS_URL: `redis://127.0.0.1:${primary.port}`, DOCKER_HOST: 'unix:///nonexistent' },
   });
 
@@ -86,7 +86,7 @@ test('a narrower user breaks nothing under load, is saved everywhere, and can be
   expect(shop.failed).toEqual([]);
   expect(shop.done).toBeGreaterThan(100);
 
-  expect(await acl('rollback', '--yes')).toMatchObject({ status: 0 });
+  expect(await acl('undo', '--yes')).toMatchObject({ status: 0 });
   expect(await Promise.all(servers().map(rights))).toEqual(before);
   for (const text of saved()) expect(text).not.toContain('-@dangerous');
   expect(shop.failed).toEqual([]);
@@ -305,6 +305,6 @@ test('a user that is switched off loses its connections, also by an undo', async
   await expect(first.quietly('PING')).rejects.toThrow();
   expect(await acl('apply', 'app', 'on', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
   const second = await connect();
-  await acl('rollback', '--yes');
+  await acl('undo', '--yes');
   await expect(second.quietly('PING')).rejects.toThrow();
 });

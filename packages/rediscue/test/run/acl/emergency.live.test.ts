@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { projectFolder, startServer, World } from '../../../../../testbed/index.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 import { Application } from './application.ts';
 
 async function start(world: World) {
@@ -11,7 +11,7 @@ async function start(world: World) {
   await server.call('ACL', 'SETUSER', 'importer', 'on', `>${login.password}`, '~*', '+@all');
   const folder = projectFolder(world, { '.env': `REDIS_URL=redis://127.0.0.1:${server.port}\n` });
   const acl = (...words: string[]) =>
-    runCommand(world, ['acl', ...words], { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+    runCommand(world, callInGroup('acl', words), { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
   return { server, login, folder, acl };
 }
 
@@ -34,7 +34,7 @@ test('users are checked and changed while the memory is full', async () => {
   });
   await expect(client.call('PING')).rejects.toThrow();
   expect(String(await server.call('ACL', 'LIST'))).toContain('user importer off');
-  expect(await acl('rollback', '--yes')).toMatchObject({ status: 0 });
+  expect(await acl('undo', '--yes')).toMatchObject({ status: 0 });
   expect(String(await server.call('ACL', 'LIST'))).toContain('user importer on');
   expect(String(await server.call('ACL', 'USERS'))).toBe('default,importer');
 });
@@ -64,7 +64,7 @@ test("the app's own user keeps its new password, and stays switched off", async 
     REDIS_URL: `redis://importer:${login.password}@${address}`,
     REDIS_ADMIN_URL: `redis://admin:${admin}@${address}`,
   };
-  const run = (...words: string[]) => runCommand(world, ['run', ...words, '--yes'], { environment });
+  const run = (...words: string[]) => runCommand(world, [...callInGroup('run', words), '--yes'], { environment });
   for (const user of ['importer', 'metrics']) await run('rotate-passwords', user);
   expect((await run('remove-old-passwords')).stderr).toContain('still has the old password');
   const words = 'acl apply importer off --disconnect --observe 0s --yes'.split(' ');

@@ -1,7 +1,7 @@
 import { afterAll, beforeEach, expect, test } from 'vitest';
 import { type Server, startServer, World } from '../../../../../testbed/index.ts';
 import type { AclDriftDocument, AclPlanDocument } from '../../../src/run/acl/contract.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 
 const world = new World();
 let server: Server;
@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterAll(() => world.end());
 
 const acl = (...words: string[]) =>
-  runCommand(world, ['acl', ...words], {
+  runCommand(world, callInGroup('acl', words), {
     environment: { REDIS_URL: `redis://127.0.0.1:${server.port}`, DOCKER_HOST: 'unix:///nonexistent' },
   });
 const document = async <Document>(...words: string[]): Promise<Document> =>
@@ -93,13 +93,13 @@ test('without transactions, no temporary user is made', async () => {
 test('an administrator does not take away its own rights by undoing a change', async () => {
   await server.call('ACL', 'SETUSER', 'ops', 'on', '>ops', '~*', '&*', '+@all', '-acl');
   expect(await acl('apply', 'ops', '+acl', '--observe', '0s', '--yes')).toMatchObject({ status: 0 });
-  const answer = await runCommand(world, ['acl', 'rollback', '--yes'], {
+  const answer = await runCommand(world, ['undo', '--yes'], {
     environment: { REDIS_URL: `redis://ops:ops@127.0.0.1:${server.port}`, DOCKER_HOST: 'unix:///nonexistent' },
   });
   expect(answer).toMatchObject({ status: 1, stdout: expect.stringContaining('logged in as ops') });
   const again = /rediscue undo (\S+)$/m.exec(answer.stdout)?.slice(1) ?? [];
   expect(again).toHaveLength(1);
-  expect(await acl('rollback', ...again, '--yes')).toMatchObject({ status: 0 });
+  expect(await acl('undo', ...again, '--yes')).toMatchObject({ status: 0 });
   expect(String(await server.call('ACL', 'LIST'))).toMatch(/user ops .*-acl/);
 });
 

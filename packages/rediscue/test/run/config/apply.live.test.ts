@@ -11,7 +11,7 @@ import {
   World,
 } from '../../../../../testbed/index.ts';
 import type { RunDocument } from '../../../src/run/contract/documents.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 import { SteadyClient } from '../../steady-client.ts';
 
 const world = new World();
@@ -34,7 +34,7 @@ function projectAt(url: string): string {
 }
 
 const environment = { DOCKER_HOST: 'unix:///nonexistent' };
-const config = (...args: string[]) => runCommand(world, ['config', ...args], { folder, environment });
+const config = (...args: string[]) => runCommand(world, callInGroup('config', args), { folder, environment });
 const documentOf = ({ stdout }: { stdout: string }): RunDocument => JSON.parse(stdout);
 const setting = async (server: Server, name: string) =>
   String(((await server.call('CONFIG', 'GET', name)) as unknown[])[1]);
@@ -60,10 +60,10 @@ test('settings change on all servers and in their files while an application los
   }
   expect(await config('drift')).toMatchObject({ status: 0, stdout: expect.stringContaining('All 3 servers run') });
 
-  const rolledBack = await config('rollback', '--yes');
+  const rolledBack = await config('undo', '--yes');
   expect(rolledBack, rolledBack.stderr).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining('Redis is working'),
+    stdout: expect.stringContaining('Undone'),
   });
   expect(await Promise.all(changes.map((each) => everywhere(each.split('=')[0] ?? '')))).toEqual(before);
   expect(readFileSync(primary.configFile, 'utf8')).toContain('maxmemory 100mb');

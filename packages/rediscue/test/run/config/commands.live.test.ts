@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from '
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, type Server, startServer, World } from '../../../../../testbed/index.ts';
-import { rediscue, runCommand } from '../../run.ts';
+import { callInGroup, rediscue, runCommand } from '../../run.ts';
 
 let world: World;
 let server: Server;
@@ -48,7 +48,7 @@ test('a Redis can be named as a report shows it, without its password', async ()
   const applied = await run('config', 'apply', 'maxmemory=70mb', ...target, '--yes');
   expect(applied, applied.stderr).toMatchObject({ status: 0 });
   expect(await limit()).toBe(70);
-  expect(await run('config', 'rollback', ...target, '--yes')).toMatchObject({ status: 0 });
+  expect(await run('undo', ...target, '--yes')).toMatchObject({ status: 0 });
   expect(await limit()).toBe(50);
 
   await run('run', 'raise-memory-limit', '80mb', ...target, '--confirm-within', '1s', '--yes');
@@ -105,10 +105,11 @@ test('drift finds any setting, and never says that all is equal where it compare
 test('a file that can no longer be restored keeps no server from being set back', async () => {
   const own = dirname(server.configFile);
   writeFileSync(join(own, '.env'), `REDIS_URL=${url()}\n`);
-  const inFolder = (...args: string[]) => runCommand(world, ['config', ...args, '--yes'], { folder: own, environment });
+  const inFolder = (...args: string[]) =>
+    runCommand(world, [...callInGroup('config', args), '--yes'], { folder: own, environment });
   expect(await inFolder('apply', 'maxmemory=70mb')).toMatchObject({ status: 0 });
   rmSync(join(own, '.rediscue/old-files'), { recursive: true });
-  expect(await inFolder('rollback')).toMatchObject({ status: 1, stdout: expect.stringContaining('was not restored') });
+  expect(await inFolder('undo')).toMatchObject({ status: 1, stdout: expect.stringContaining('was not restored') });
   expect(await limit()).toBe(50);
 });
 

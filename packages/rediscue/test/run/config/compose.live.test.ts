@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { can, projectFolder, startEngine, World } from '../../../../../testbed/index.ts';
-import { runCommand } from '../../run.ts';
+import { callInGroup, runCommand } from '../../run.ts';
 import { composeUp, onMachineOf } from '../docker-compose.ts';
 
 const isPossible = (can('containers') && can('compose')) || process.env.CI !== undefined;
@@ -23,7 +23,11 @@ test.skipIf(!isPossible)('the command of a compose service says what its running
   const file = join(folder, 'docker-compose.yml');
   await composeUp(world, engine, folder);
   const config = (...args: string[]) =>
-    runCommand(world, ['config', ...args], { folder, through: onMachineOf(engine), environment: engine.seen.env });
+    runCommand(world, callInGroup('config', args), {
+      folder,
+      through: onMachineOf(engine),
+      environment: engine.seen.env,
+    });
 
   const applied = await config('apply', 'maxmemory=80mb', 'maxmemory-policy=allkeys-lru', '--yes');
   expect(applied, applied.stderr + applied.stdout).toMatchObject({ status: 0 });
@@ -31,7 +35,7 @@ test.skipIf(!isPossible)('the command of a compose service says what its running
     compose.replace(`'--maxmemory', '50mb'`, `'--maxmemory-policy', 'allkeys-lru', '--maxmemory', '80mb'`),
   );
   expect(await config('drift')).toMatchObject({ status: 0, stdout: expect.stringContaining('runs with what') });
-  const rolledBack = await config('rollback', '--yes');
+  const rolledBack = await config('undo', '--yes');
   expect(rolledBack, rolledBack.stdout).toMatchObject({ status: 0 });
   expect(readFileSync(file, 'utf8')).toBe(compose);
 });

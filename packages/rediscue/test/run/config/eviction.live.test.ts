@@ -32,18 +32,12 @@ test('a rollback to a limit and a policy that evict together needs --accept-data
   const run = commandsFor(server);
   expect(await run(...roomy)).toMatchObject({ status: 0 });
   await fill(server);
-  for (const undo of [
-    ['config', 'rollback'],
-    ['run', 'undo'],
-  ]) {
-    const refused = await run(...undo, '--yes');
-    expect(refused).toMatchObject({
-      status: 1,
-      stdout: expect.stringMatching(/Nothing was undone.*--accept-data-loss/s),
-    });
-    expect(await server.call('DBSIZE')).toBe(20_000);
-  }
-  const { status, stdout } = await run('config', 'rollback', '--yes', '--accept-data-loss');
+  expect(await run('undo', '--yes')).toMatchObject({
+    status: 1,
+    stdout: expect.stringMatching(/Nothing was undone.*--accept-data-loss/s),
+  });
+  expect(await server.call('DBSIZE')).toBe(20_000);
+  const { status, stdout } = await run('undo', '--yes', '--accept-data-loss');
   expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/has evicted [\d,]+ keys/) });
   expect(stdout).not.toContain('as it was');
 });
@@ -72,7 +66,7 @@ test('a policy that evicts at once is refused, and a rollback does not claim tha
     status: 0,
     stdout: expect.stringContaining("An undo can't bring back evicted keys"),
   });
-  expect((await run('config', 'rollback', '--yes')).stdout).toMatch(/Undone, except for this:\s+Redis has evicted/);
+  expect((await run('undo', '--yes')).stdout).toMatch(/Undone, except for this:\s+Redis has evicted/);
 });
 
 test('a replica is not made to evict keys of its own', async () => {
@@ -98,5 +92,5 @@ test('a change that could not be saved stays, and exits with 1', async () => {
   });
   expect(String(await server.call('CONFIG', 'GET', 'hz'))).toBe('hz,20');
   // The file never had it.
-  expect(await run('config', 'rollback', '--yes')).toMatchObject({ status: 0 });
+  expect(await run('undo', '--yes')).toMatchObject({ status: 0 });
 });

@@ -45,7 +45,7 @@ test.each(places)('with a user in %s, a setting lasts, and the server starts', a
   const rediscue = commandsFor(server);
   expect(await rediscue('config apply timeout=300 --yes')).toEqual(says(0, 'Done'));
   expect(await afterRestart(server, 'timeout')).toBe('300');
-  expect(await rediscue('config rollback --yes')).toMatchObject({ status: 0 });
+  expect(await rediscue('undo --yes')).toMatchObject({ status: 0 });
   expect(await rediscue('acl apply app -keys --observe 0s --yes')).toEqual(says(1, named));
   expect(String(await server.call('ACL', 'LIST'))).toContain('-keys');
   expect(await afterRestart(server, 'timeout')).toBe('0');
@@ -187,7 +187,7 @@ test('a limit that would lock out its undo is refused, with one that works', asy
   expect(status).not.toBe(0);
   const limit = /Choose (\d+)/.exec(text)?.[1];
   expect(await rediscue(`config apply maxclients=${limit} --yes`)).toEqual(says(0, 'Done'));
-  expect(await rediscue('config rollback --yes')).toMatchObject({ status: 0 });
+  expect(await rediscue('undo --yes')).toMatchObject({ status: 0 });
 });
 
 test('a named user keeps its password, although the default user needs none', async () => {

@@ -5,7 +5,7 @@
 
 /** They change a server or its data. */
 export const guarded = [
-  ...['run', 'run undo', 'run resume', 'config apply', 'config rollback', 'acl apply', 'acl rollback', 'acl rotate'],
+  ...['run', 'run resume', 'config apply', 'acl apply', 'acl rotate'],
   ...['keys delete', 'keys expire', 'keys load', 'backup restore', 'failover', 'drill failover', 'drill rotation'],
   'undo',
   ...['POST /api/v1/runs', 'POST /api/v1/runs/{id}/undo', 'POST /api/v1/runs/{id}/resume', 'tool apply'],
@@ -30,10 +30,10 @@ export const ownFiles = ['backup prune', 'render', 'init', 'incidents export'];
 /** They change no server, no data and no file of the project. */
 export const harmless = [
   ...['status', 'logs', 'logs search', 'connect', 'explain', 'completion', 'help', 'keys', 'top', 'verify smoke'],
-  ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'run history', 'history'],
-  ...['config', 'config plan', 'config confirm', 'config drift', 'acl', 'acl plan', 'acl propose', 'acl drift'],
+  ...['run confirm', 'run stop', 'run rehearse', 'run lint', 'history'],
+  ...['config', 'config plan', 'config drift', 'acl', 'acl plan', 'acl propose', 'acl drift'],
   ...['watch', 'watch notify', 'watch open', 'watch test-alert', 'watch unit'],
-  ...['alerts', 'pause', 'pause end', 'resume', 'silence', 'silence end'],
+  ...['alerts', 'pause', 'pause end', 'silence', 'silence end'],
   ...['incidents', 'incidents ack', 'incidents report', 'incidents procedure', 'incidents assign'],
   ...['incidents progress', 'incidents sign-off', 'incidents note', 'incidents done'],
   ...['backup', 'backup create', 'backup list', 'backup show', 'backup verify', 'backup timeline', 'archive'],

@@ -22,6 +22,8 @@ import { guarded } from './changes.ts';
 
 const environment = { DOCKER_HOST: 'unix:///nonexistent' };
 const shown = new Set<string>();
+/** Each change gets another error, which is new to it. */
+let harmCount = 0;
 /** Only the guard spells it like this. */
 const reading = /INFO\r\n\$3\r\nALL\r\n/;
 const failing = (code: string) => `return redis.error_reply('${code} on purpose')`;
@@ -83,7 +85,7 @@ async function harmedProject(world: World) {
   const run = (line: string) => runCommand(world, line.split(' '), { folder, environment });
   /** `change` returns what the user gets to see. */
   const harming = async (name: string, change: () => Promise<string>) => {
-    harm = { code: `HARM${String.fromCharCode(65 + shown.size)}`, readings: 0 };
+    harm = { code: `HARM${String.fromCharCode(65 + harmCount++)}`, readings: 0 };
     shown.add(name);
     expect(await change(), name).toContain(`get ${harm.code} errors`);
     harm = null;
@@ -102,14 +104,12 @@ test('runs, settings and users fail if clients get new errors, forward and in th
   await using world = new World();
   const { folder, run, command, fine } = await harmedProject(world);
   await command('run', 'raise-memory-limit');
-  await command('run undo');
+  await command('undo');
   expect((await run('run deploy --yes')).status).toBe(3);
   writeFileSync(join(folder, 'go'), '');
   await command('run resume');
   await command('config apply', 'hz=20');
   await fine('config apply hz=30 --yes');
-  await command('config rollback');
-  await fine('config apply hz=40 --yes');
   await command('undo');
 });
 
@@ -118,7 +118,7 @@ test('so do changes of users and passwords', async () => {
   const { command, fine } = await harmedProject(world);
   await command('acl apply', 'reader -keys --observe 1s');
   await fine('acl apply reader -keys --observe 1s --yes');
-  await command('acl rollback');
+  await command('undo');
   await command('drill rotation');
   await command('acl rotate');
 });

@@ -72,7 +72,7 @@ test('a change that makes the writes of an app fail is undone, unless that is as
   );
   expect(await server.call('SET', 'a', '1')).toBe('OK');
   expect(await run('run stop-writes --yes')).toEqual(ends(0, /Done. Checked: each change/));
-  expect(await run('run undo --yes')).toEqual(ends(0, /Undone. Checked: each change/));
+  expect(await run('undo --yes')).toEqual(ends(0, /Undone. Checked: each change/));
   expect(await run('config apply min-replicas-to-write=1 --break-clients --yes')).toEqual(ends(0, /Done/));
 });
 
@@ -81,13 +81,11 @@ test('undoing a raised limit warns that writes fail again, and fails if they do'
   await fill(server);
   await server.call('CONFIG', 'SET', 'maxmemory', '4mb');
   expect(await run('run raise-memory-limit --yes')).toEqual(ends(0, /A restart undoes this: maxmemory isn't saved/));
-  expect((await onTerminal(world, folder, ['run', 'undo'], { keys: 'n\n' })).text).toContain(
-    'will refuse writes (OOM)',
-  );
-  expect(await run('run undo --yes')).toEqual(ends(0, /refuses writes now \(OOM\)/));
+  expect((await onTerminal(world, folder, ['undo'], { keys: 'n\n' })).text).toContain('will refuse writes (OOM)');
+  expect(await run('undo --yes')).toEqual(ends(0, /refuses writes now \(OOM\)/));
   await using _ = await busyApp(server, writes);
   expect(await run('run raise-memory-limit --yes')).toEqual(ends(0, /Done. Checked: each change/));
-  expect(await run('run undo --yes')).toEqual(ends(1, /Undone, but something is wrong now.*get OOM errors now/s));
+  expect(await run('undo --yes')).toEqual(ends(1, /Undone, but something is wrong now.*get OOM errors now/s));
 });
 
 test('old errors, keys that expire, an app that deletes and a cache that evicts fail nothing', async () => {
@@ -102,7 +100,7 @@ test('old errors, keys that expire, an app that deletes and a cache that evicts 
     ['LOLWUT'],
   ]);
   writeFileSync(join(folder, 'more.txt'), `SET big ${'x'.repeat(50_000)}\n`.repeat(10));
-  for (const line of ['config apply hz=20', 'config rollback', 'keys load more.txt', 'keys expire page:* --in 1h'])
+  for (const line of ['config apply hz=20', 'undo', 'keys load more.txt', 'keys expire page:* --in 1h'])
     expect(await run(`${line} --yes`), line).toEqual({
       status: 0,
       text: expect.not.stringMatching(/Clients of|evicted/),
@@ -176,7 +174,7 @@ test('keys are not loaded or brought back if that evicts others', async () => {
   await fill(server, 'old');
   expect(await run('keys delete old:* --keep old.resp --yes')).toMatchObject({ status: 0 });
   await fill(server);
-  expect(await run('run undo --yes')).toEqual(ends(1, /Nothing was undone.*--accept-data-loss/s));
+  expect(await run('undo --yes')).toEqual(ends(1, /Nothing was undone.*--accept-data-loss/s));
   expect(await run('keys load old.resp --yes')).toEqual(ends(3, /would evict keys.*--accept-data-loss/s));
   expect(await server.call('DBSIZE')).toBe(10_000);
   // The size of this file doesn't show what it needs.
@@ -279,7 +277,7 @@ test('a file of commands locks nobody out, unless that is asked for', async () =
 test('the question before an undo says that it cannot be saved', async () => {
   const { server, folder, run } = await project();
   expect(await run('config apply hz=20 --yes')).toMatchObject({ status: 0 });
-  const question = async () => (await onTerminal(world, folder, ['run', 'undo'], { keys: 'n\n' })).text;
+  const question = async () => (await onTerminal(world, folder, ['undo'], { keys: 'n\n' })).text;
   expect(await question()).not.toContain("can't save this");
   await server.call('ACL', 'SETUSER', 'default', '-config|rewrite');
   expect(await question()).toContain("can't save this");

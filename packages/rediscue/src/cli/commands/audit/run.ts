@@ -1,5 +1,6 @@
 import { plural } from '../../../common/text/layout.ts';
 import { auditProject } from '../../../diagnose/audit.ts';
+import { decideExitCode } from '../../../diagnose/report/verdict/exit-code.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';
@@ -17,8 +18,10 @@ export async function runAudit(call: Call<typeof known>, world: World): Promise<
   if (writeBaseline !== undefined) notes.push(`Baseline saved in ${writeBaseline}`);
   if (accepted > 0) notes.push(`${plural(accepted, 'finding')} left out: accepted in a baseline or a comment`);
   const { manual } = await import('../../../diagnose/verdict.ts');
-  const outcome = await (options.fix
-    ? fixAndShow({ report, project, again }, options, world, manual)
-    : showReport(report, options, world, manual, notes));
-  return hasUnread && outcome.status === 0 && options['fail-on'] !== 'never' ? { ...outcome, status: 3 } : outcome;
+  const circumstances = { failOn: options['fail-on'], needsNoServer: true, hasUnreadFile: hasUnread };
+  if (options.fix) return fixAndShow({ report, project, again }, options, world, manual, circumstances);
+  return {
+    ...(await showReport(report, options, world, manual, notes)),
+    status: decideExitCode(report, circumstances),
+  };
 }

@@ -3,7 +3,7 @@ import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import type { Call, Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
 
-const storeOption = {
+export const store = {
   type: 'string',
   value: 'STORE',
   complete: 'folder',
@@ -11,10 +11,6 @@ const storeOption = {
     'Where the backups are: a folder, or s3://bucket/prefix. Default: `backup.store` in rediscue.yaml, or ' +
     './redis-backups.',
 } as const;
-/** For commands that have no other use for `--to`. */
-export const store = { ...storeOption, earlierName: 'to' } as const;
-/** For commands that read backups, and may write to a server. */
-export const sourceStore = { ...storeOption, earlierName: 'from' } as const;
 export const json = { type: 'boolean', what: 'Print one JSON document.' } as const;
 const encryption = {
   recipient: {
@@ -103,7 +99,7 @@ export const pruneOptions = {
 } as const satisfies Options;
 
 export const drillOptions = {
-  store: sourceStore,
+  store,
   ...decryption,
   ...scratchOptions,
   'recovery-within': {

@@ -3,7 +3,7 @@ import { RediscueError } from '../../../common/errors/define.ts';
 import { errors } from '../../../common/errors/errors.ts';
 import { printable } from '../../../common/text/printable.ts';
 import { quoted } from '../../../common/text/quoted.ts';
-import { isProgram } from '../../../run/commands/diagnose/is-program.ts';
+import { isProgram } from '../../../run/diagnose/is-program.ts';
 import type { World } from '../../command.ts';
 import { otherSourceIn } from './container-choice.ts';
 import type { DiagnoseCall } from './options.ts';

@@ -5,10 +5,10 @@ import type { Report } from '../../../diagnose/report/contract.ts';
 import { verdictOf } from '../../../diagnose/report/verdict/index.ts';
 import { optionFor } from '../../../facts/apps/app-container-state.ts';
 import type { AppContainersFact } from '../../../facts/apps/app-containers.ts';
-import { type ContainerCopy, diagnoseInContainer } from '../../../run/commands/diagnose/diagnose-container.ts';
-import type { CheckOptions, Diagnosis } from '../../../run/commands/diagnose/diagnose-project.ts';
 import type { Terminal, World } from '../../command.ts';
 import type { ContainerCall } from './container-choice.ts';
+import { type ContainerCopy, diagnoseInContainer } from './diagnose-container.ts';
+import type { CheckOptions, Diagnosis } from './diagnose-project.ts';
 import type { DiagnoseCall } from './options.ts';
 import { appControls } from './watch-app.ts';
 

@@ -1,11 +1,5 @@
 import { errors } from '../../../common/errors/errors.ts';
 import { isOnlySurveyed } from '../../../diagnose/report/text/running.ts';
-import {
-  type CheckOptions,
-  type Diagnosis,
-  diagnoseCommand,
-  diagnoseServers,
-} from '../../../run/commands/diagnose/diagnose-project.ts';
 import { readHistory } from '../../callbacks.ts';
 import type { Outcome, World } from '../../command.ts';
 import { failureJson, failureText, withReport } from '../../failure.ts';
@@ -13,6 +7,7 @@ import { repeatedCall } from '../../repeated-call.ts';
 import { fixAndShow, formatOf, showReport } from '../../show-report.ts';
 import { appCommand } from './app-command.ts';
 import { containerCall } from './container-choice.ts';
+import { type CheckOptions, type Diagnosis, diagnoseCommand, diagnoseServers } from './diagnose-project.ts';
 import { withErrorText } from './error-text.ts';
 import type { DiagnoseCall } from './options.ts';
 import { appControls, startText } from './watch-app.ts';
@@ -20,7 +15,7 @@ import { appControls, startText } from './watch-app.ts';
 export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Outcome> {
   const isJson = formatOf(given.options) === 'json';
   const { diagnosis, call, command, isContainer } = await check(given, world);
-  const { report, project, failure, again, isOfMachine = false, isOutsideProject } = diagnosis;
+  const { report, project, exitCode: status, failure, again, isOfMachine = false, isOutsideProject } = diagnosis;
   // Most commands have no --env, and would mean the Redis of this machine.
   if (call.options.env !== undefined && report.targets[0]) world.aboutEnvironment?.(report.targets[0].name);
   const isBroken = ['down', 'degraded'].includes(report.status);
@@ -36,24 +31,24 @@ export async function runDiagnose(given: DiagnoseCall, world: World): Promise<Ou
   const options = { ...call.options, again: repeated, folder: project, canFix: !isContainer && !isOfMachine };
   const notes = options['save-facts'] === undefined ? [] : [`Facts saved in ${options['save-facts']}`];
   const { manual } = await import('../../../diagnose/verdict.ts');
-  if (options.fix && again && failure === null) return fixAndShow({ report, project, again }, options, world, manual);
-  const shown = await showReport(report, options, world, manual, notes);
+  if (options.fix && again && failure === null)
+    return fixAndShow({ report, project, again }, options, world, manual, { failOn: options['fail-on'] });
+  const shown: Outcome = { status, ...(await showReport(report, options, world, manual, notes)) };
   if (isOfMachine && isBroken) {
     const { appsText } = await import('../../any-redis/index.ts');
     shown.stderr = (shown.stderr ?? '') + (await appsText(project, report, world));
   }
   if (failure === null) return shown;
   if (machine && isOutsideProject) {
-    const { hint, exit } = await machine.withShortHint(failure, world);
-    if (formatOf(options) === 'text' && !options.quiet)
-      return { ...shown, status: exit, stderr: `${shown.stderr ?? ''}\n${hint}\n` };
+    const { hint } = await machine.withShortHint(failure, world);
+    if (formatOf(options) === 'text' && !options.quiet) return { ...shown, stderr: `${shown.stderr ?? ''}\n${hint}\n` };
   }
   // The report itself says why an app wasn't seen, and what is unclear in a log.
   const isOfLog = options.log !== undefined && report.targets.length === 0;
   const isSaid = failure.code === errors.table.appNotSeen.code || (isOfLog && formatOf(given.options) === 'text');
   const why = isSaid ? '' : failureText(failure, world.stderr, false);
   return {
-    status: failure.exit,
+    status,
     stdout: isJson ? failureJson(failure, report) : shown.stdout,
     stderr: `${shown.stderr ?? ''}${why}`,
   };
@@ -107,7 +102,7 @@ function refuseBesidePid({ options, arguments: words, dashesAt = words.length }:
 const optionsOf = ({ arguments: targets, options }: DiagnoseCall, { progress }: World): CheckOptions => ({
   ...options,
   targets,
-  isJson: formatOf(options) === 'json',
+  failOn: options['fail-on'],
   readHistory,
   cloudFacts: options['cloud-facts'],
   noWrite: options['no-write'],

@@ -1,9 +1,9 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
 import { maskArguments } from '../../../common/secrets/index.ts';
 import { quoted } from '../../../common/text/quoted.ts';
-import type { AppControls } from '../../../run/commands/diagnose/diagnose-project.ts';
 import type { World } from '../../command.ts';
 import { formatOf } from '../../show-report.ts';
+import type { AppControls } from './diagnose-project.ts';
 import type { DiagnoseCall } from './options.ts';
 
 const questions = {

@@ -1,6 +1,6 @@
 import type { Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
-import { decryption, sourceStore } from '../backup/options.ts';
+import { decryption, store } from '../backup/options.ts';
 
 export const options = {
   match: { type: 'string', value: 'PATTERN', example: "'cart:*'", what: 'Only include keys that match this pattern.' },
@@ -24,7 +24,7 @@ export const options = {
       'memory for the fork.',
   },
   primary: { type: 'boolean', what: 'Use the primary, even if there is a replica.' },
-  store: sourceStore,
+  store,
   ...decryption,
   diff: { type: 'boolean', what: 'Compare two sources, and show what grew.' },
   html: {

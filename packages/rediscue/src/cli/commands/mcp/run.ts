@@ -21,7 +21,7 @@ export async function runMcp({ options }: Call<typeof known>, world: World): Pro
     mayChange,
     signal: ending,
     targets: async () => {
-      const { findTargets } = await import('../../../run/commands/diagnose/find-targets.ts');
+      const { findTargets } = await import('../../../run/diagnose/find-targets.ts');
       const where = { folder: project, environment: { ...environment } as Record<string, string>, targets: [] };
       const found = [...(await findTargets(where)), ...(await findTargets(where, { followsSetUp: true }))];
       const named = found.map(({ target, argument }) => ({ name: target.fact.name, argument }));

@@ -1,15 +1,14 @@
 import { defineCommand } from '../../command.ts';
 import { endOptions, namesAlerts } from './options.ts';
-import resume from './resume.ts';
 
 export default defineCommand({
   name: 'pause end',
-  what: resume.what,
+  what: 'End a pause early.',
   details: [
-    ...resume.details,
+    'Problems that exist now are reported right away.',
     'Alerts that you stopped by name, as with --rule, stay silent until you name them here.',
   ],
-  arguments: resume.arguments,
+  arguments: [{ name: 'TARGET', isFilter: true, what: 'Only end the pause of this target. Default: all pauses.' }],
   options: endOptions,
   examples: [
     { command: 'rediscue pause end', what: 'End all pauses.' },
@@ -18,5 +17,5 @@ export default defineCommand({
   run: async (call, world) =>
     namesAlerts(call)
       ? (await import('../silence/run.ts')).runEndMatching(call, world)
-      : (await import('./run.ts')).runResume(call, world),
+      : (await import('./run.ts')).runEndPause(call, world),
 });

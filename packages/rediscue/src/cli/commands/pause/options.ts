@@ -3,11 +3,6 @@ import type { Call, Options } from '../../command.ts';
 import { options as common } from '../incidents/options.ts';
 import { matchingOptions } from '../silence/options.ts';
 
-export const resumeOptions = {
-  runs: { type: 'boolean', what: 'Only let automatic runs start again.' },
-  ...common,
-} as const satisfies Options;
-
 export const pauseOptions = {
   for: {
     type: 'string',
@@ -21,7 +16,11 @@ export const pauseOptions = {
   ...common,
 } as const satisfies Options;
 
-export const endOptions = { ...resumeOptions, ...matchingOptions } as const satisfies Options;
+export const endOptions = {
+  runs: { type: 'boolean', what: 'Only let automatic runs start again.' },
+  ...common,
+  ...matchingOptions,
+} as const satisfies Options;
 
 /** Whether a call is only about some alerts. Throws for an empty name, and beside a target or `--runs`. */
 export function namesAlerts({ arguments: [target], options }: Call<typeof endOptions>): boolean {

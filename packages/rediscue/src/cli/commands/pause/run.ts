@@ -10,7 +10,7 @@ import { silenceText } from '../../../watch/silences/files.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { sentences } from '../../sentences.ts';
 import { endingText } from '../silence/run.ts';
-import type { pauseOptions, resumeOptions } from './options.ts';
+import type { endOptions, pauseOptions } from './options.ts';
 
 export async function runPause(
   { arguments: [target], options }: Call<typeof pauseOptions>,
@@ -27,8 +27,8 @@ export async function runPause(
   return { status: 0, stdout: sentences(text, world.stdout) };
 }
 
-export async function runResume(
-  { arguments: [target], options }: Call<typeof resumeOptions>,
+export async function runEndPause(
+  { arguments: [target], options }: Call<typeof endOptions>,
   world: World,
 ): Promise<Outcome> {
   const { project, runs } = options;

@@ -1,7 +1,7 @@
 import { budget } from '../../budget-option.ts';
 import type { Options } from '../../command.ts';
 import { contextOptions } from '../../context-option.ts';
-import { decryption, json, scratchOptions, sourceStore } from '../backup/options.ts';
+import { decryption, json, scratchOptions, store } from '../backup/options.ts';
 
 const target = {
   type: 'string',
@@ -59,7 +59,7 @@ export const undoOptions = {
 } as const satisfies Options;
 export const rehearseOptions = {
   set: runOptions.set,
-  store: sourceStore,
+  store,
   ...decryption,
   ...scratchOptions,
   budget,

@@ -1,5 +1,5 @@
 import type { TopDocument } from '../../../diagnose/top.ts';
-import { type TopRequest, topWindows } from '../../../run/commands/diagnose/top.ts';
+import { type TopRequest, topWindows } from '../../../run/diagnose/top.ts';
 import type { Outcome, World } from '../../command.ts';
 import { Keyboard } from '../../keyboard.ts';
 import { Screen } from '../../screen.ts';

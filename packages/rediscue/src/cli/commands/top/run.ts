@@ -1,5 +1,5 @@
 import { jsonText } from '../../../common/values/json.ts';
-import { top } from '../../../run/commands/diagnose/top.ts';
+import { top } from '../../../run/diagnose/top.ts';
 import { readHistory } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import { showLive } from './live.ts';

@@ -9,7 +9,7 @@ export default defineTool({
   input: z.strictObject({}),
   output: ReportAnswer,
   run: async (_, { kept, context }) => {
-    const { diagnoseProject } = await import('../../../run/commands/diagnose/diagnose-project.ts');
+    const { diagnoseProject } = await import('../../commands/diagnose/diagnose-project.ts');
     const running = { pid: undefined, staysInProject: true };
     return answerOf(kept(await diagnoseProject({ readHistory, running }, context)));
   },

@@ -21,7 +21,7 @@ export default defineTool({
   run: async ({ at, target }, use) => {
     if (at !== undefined) return recorded(at, use);
     const named = target === undefined ? undefined : await use.targetNamed(target);
-    const { top } = await import('../../../run/commands/diagnose/top.ts');
+    const { top } = await import('../../../run/diagnose/top.ts');
     // MONITOR shows values and slows the server, so only a person may start it.
     const measure = () => top({ target: named, window: '3s', sample: false }, use.context);
     const { id, document } = use.kept(await aboutNamed(named, use.context.environment, measure));

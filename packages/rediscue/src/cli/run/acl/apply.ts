@@ -1,14 +1,12 @@
 import { clean } from '../../../common/text/layout.ts';
 import { jsonText } from '../../../common/values/json.ts';
 import type { RightsPlan } from '../../../run/commands/contract.ts';
-import { changeRights, planRights, type RightsRequest, rollBackRights } from '../../../run/commands/rights.ts';
+import { changeRights, planRights, type RightsRequest } from '../../../run/commands/rights.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { applyOptions, planOptions } from '../../commands/acl/options.ts';
-import type { continueOptions } from '../../commands/run/options.ts';
 import { rightsText, rightsWarnings, words } from '../../plan/rights.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
-import { continueRequest } from '../continue.ts';
 import { observeMs } from './observing.ts';
 
 export async function runAclPlan(call: Call<typeof planOptions>, world: World): Promise<Outcome> {
@@ -35,10 +33,6 @@ export async function runAclApply(call: Call<typeof applyOptions>, world: World)
   const plan = outcome === 'declined' ? '' : `${rightsText(result, world.stderr)}\n`;
   const next = outcome === 'refused' ? '  Do it all the same: --break-clients\n\n' : '';
   return showPlan(result, `${plan}${next}Nothing was changed.\n`, options);
-}
-
-export async function runAclRollback(call: Call<typeof continueOptions>, world: World): Promise<Outcome> {
-  return showRun(await rollBackRights(continueRequest(call, world), world), call.options, world);
 }
 
 function requestOf({ arguments: [user = '', ...rules], options }: Call<typeof planOptions>): RightsRequest {

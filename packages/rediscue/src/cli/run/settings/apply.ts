@@ -2,18 +2,16 @@ import { clean, wrap } from '../../../common/text/layout.ts';
 import { printable } from '../../../common/text/printable.ts';
 import { quoted } from '../../../common/text/quoted.ts';
 import { jsonText } from '../../../common/values/json.ts';
-import { changeSettings, rollBackSettings, type SettingsResult } from '../../../run/commands/settings.ts';
+import { changeSettings, type SettingsResult } from '../../../run/commands/settings.ts';
 import { targetOption } from '../../../run/commands/target-of-run.ts';
 import { runErrors } from '../../../run/contract/errors.ts';
 import { runDocument } from '../../../run/engine/document.ts';
 import type { SettingsPlan } from '../../../run/settings/plan.ts';
 import type { Call, Outcome, World } from '../../command.ts';
 import type { applyOptions, planOptions } from '../../commands/config/options.ts';
-import type { undoOptions } from '../../commands/run/options.ts';
 import { settingsText } from '../../plan/settings.ts';
 import { runCallbacks, showRun } from '../callbacks.ts';
 import { confirmationTime } from '../confirmation-time.ts';
-import { continueRequest } from '../continue.ts';
 import { nextText } from '../end-text.ts';
 import { offerNext } from '../offer-next.ts';
 
@@ -35,17 +33,6 @@ export async function runConfigApply(
   const result = await changeSettings({ ...request, ...runCallbacks(options, world) }, world);
   const shown = show(result, asked, options, world);
   return dryRun ? shown : offerNext(shown, result.document, { ...options, target: asked.target }, world);
-}
-
-export async function runConfigRollback(call: Call<typeof undoOptions>, world: World): Promise<Outcome> {
-  const result = await rollBackSettings({ ...continueRequest(call, world), checks: !call.options.json }, world);
-  const outcome = showRun(result, call.options, world);
-  if (result.problems === undefined) return outcome;
-  // Its last line may be the command that replaces the container.
-  if (result.problems.length === 0 && 'record' in result && result.record.next) return outcome;
-  if (result.problems.length === 0) return { status: 0, stdout: `${outcome.stdout}  Redis is working.\n` };
-  const lines = result.problems.map((summary) => `  ${clean(summary)}\n`);
-  return { status: 1, stdout: `${outcome.stdout}But this is wrong now:\n${lines.join('')}` };
 }
 
 function show(

@@ -1,6 +1,7 @@
 import { plainApp } from '../../../facts/apps/app-entry.ts';
 import type { SurveyedApp } from '../../../facts/apps/surveyed-app.ts';
 import type { AppLogEvent, Fact, Facts } from '../../../facts/index.ts';
+import { decideExitCode } from '../../report/verdict/exit-code.ts';
 import { verdictOf } from '../../report/verdict/index.ts';
 import { filesOf } from '../../sources/files/files.fixture.ts';
 import { factsOfFiles } from '../../targets/project/model.ts';
@@ -67,5 +68,5 @@ export async function factsOf({ files, redis = {}, more, web = {}, logs }: Situa
 
 export function judged(facts: Facts) {
   const report = verdictOn(facts, 0);
-  return { ...report, links: report.links ?? [], ...verdictOf(report) };
+  return { ...report, links: report.links ?? [], ...verdictOf(report), exit: decideExitCode(report) };
 }

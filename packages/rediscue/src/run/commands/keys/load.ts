@@ -7,7 +7,6 @@ import { plural } from '../../../common/text/plural.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
 import { askPrimaries } from '../../../data/backup/sources/ask-primaries.ts';
 import { grantFor } from '../../../data/group/missing-right.ts';
-import { presentName } from '../../../data/keys/change/kept-file.ts';
 import { assertFile } from '../../../data/keys/file.ts';
 import { grouped, keysErrors, type Lockout, loadCommands, planOf } from '../../../data/keys/index.ts';
 import { isSnapshot } from '../../../redis/rdb/index.ts';
@@ -54,7 +53,7 @@ export async function loadFile(request: LoadRequest, context: Context): Promise<
   const { signal } = context;
   const target = await oneTarget(request.target, context);
   await assertWritable(target, signal);
-  const name = await presentName(request.file, context.folder);
+  const { file: name } = request;
   const path = resolve(context.folder, name);
   const refusal = errors.noConsent({ what: target.fact.name });
   const isFile = name !== '-';

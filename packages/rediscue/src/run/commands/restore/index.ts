@@ -107,10 +107,7 @@ const titleOf = (
   time = `on ${createdAt.slice(0, 16).replace('T', ' ')} UTC`,
 ): string => `${target} ${time} (${id})`;
 
-/**
- * In other commands, `--to` is the old name of `--store`. Here, a store would be taken for a server that doesn't
- * answer. Throws `cli/bad-value`.
- */
+/** A store would be taken for a server that doesn't answer. Throws `cli/bad-value`. */
 async function refuseFolder({ to, store }: RestoreRequest, context: Context): Promise<void> {
   if ('folder' in to) {
     if (store === undefined && (await kindOf(to.folder, context)) === 'store')

@@ -1,10 +1,10 @@
 import { budget } from '../../../budget-option.ts';
 import type { Call, Options } from '../../../command.ts';
 import { contextOptions } from '../../../context-option.ts';
-import { decryption, json, scratchOptions, sourceStore } from '../options.ts';
+import { decryption, json, scratchOptions, store } from '../options.ts';
 
 export const restoreOptions = {
-  store: sourceStore,
+  store,
   ...decryption,
   to: {
     type: 'string',

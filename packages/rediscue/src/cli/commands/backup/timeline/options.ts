@@ -1,8 +1,8 @@
 import type { Options } from '../../../command.ts';
-import { decryption, json, sourceStore } from '../options.ts';
+import { decryption, json, store } from '../options.ts';
 
 export const timelineOptions = {
-  store: sourceStore,
+  store,
   since: {
     type: 'string',
     value: 'TIME',

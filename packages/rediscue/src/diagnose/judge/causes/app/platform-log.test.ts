@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { firstFix } from '../../../report/same-cause.ts';
+import { decideExitCode } from '../../../report/verdict/exit-code.ts';
 import { verdictOf } from '../../../report/verdict/index.ts';
 import { readAppLog } from '../../../sources/probes/app/log/index.ts';
 import { verdictOn } from '../../../verdict.ts';
@@ -29,7 +30,7 @@ function reportOn(lines: readonly string[], { file = '-', hasRedis = false, look
   const machine = { appLog: { ...log, platform }, loggedAddresses: { addresses: looked } };
   const all = exampleFacts({ machine } as ExampleFacts);
   const report = verdictOn(hasRedis ? all : { ...all, facts: all.facts.filter(({ probe }) => probe in machine) }, 0);
-  return { ...report, ...verdictOf(report) };
+  return { ...report, ...verdictOf(report), exit: decideExitCode(report) };
 }
 
 test.each([

@@ -101,7 +101,7 @@ export default defineCause({
             'Disconnect the client that does not read its replies',
             // All clients of a Unix socket have one address.
             administer(at, 'CLIENT', 'KILL', 'ID', String(worst.id), 'ADDR', worst.address),
-            { runbook: 'kill-client' },
+            { runbook: 'kill-clients' },
           ),
         limits,
       ],

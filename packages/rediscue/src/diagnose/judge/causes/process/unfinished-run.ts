@@ -77,11 +77,11 @@ function fixesFor(
       keepsData: true,
     });
   if (state === 'running') return [own('Wait for it, and read how it ended', 'history')];
-  if (harm === 'log' && isDown(at)) return [own('Copy back the append-only file', 'run', 'undo', id)];
+  if (harm === 'log' && isDown(at)) return [own('Copy back the append-only file', 'undo', id)];
   const accept = marker ? [fix('If the present data is what you want, say so', command(...sudo, 'rm', marker))] : [];
-  if (isUndoing) return [own('Finish its undo', 'run', 'undo', id), ...accept];
+  if (isUndoing) return [own('Finish its undo', 'undo', id), ...accept];
   const again = left === 'partial-data' ? '. That saves the present data, and replaces it with the backup' : '';
-  return [own(`Finish the run${again}`, 'run', 'resume', id), own('Undo the run', 'run', 'undo', id), ...accept];
+  return [own(`Finish the run${again}`, 'run', 'resume', id), own('Undo the run', 'undo', id), ...accept];
 }
 
 function findingOf(run: UnfinishedRun, at: EndpointView): CauseFinding | null {

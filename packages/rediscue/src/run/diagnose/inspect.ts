@@ -1,17 +1,17 @@
-import type { Context, Progress } from '../../../common/command/context.ts';
-import { errors } from '../../../common/errors/errors.ts';
-import { printable } from '../../../common/text/printable.ts';
-import { diagnoseFacts, factsFor } from '../../../diagnose/index.ts';
-import type { EndpointView } from '../../../diagnose/judge/causes/define.ts';
-import { projectView } from '../../../diagnose/judge/view.ts';
-import type { Report } from '../../../diagnose/report/contract.ts';
-import { onlyTargets, targetsOf, withDatabase } from '../../../diagnose/targets/index.ts';
-import type { Facts } from '../../../facts/index.ts';
-import type { HistoryFact } from '../../../facts/servers/harm.ts';
-import { distinctServers } from '../../../facts/servers/info.ts';
-import type { HistorySource } from '../../diagnose/history.ts';
-import { requestOf } from '../../diagnose/request.ts';
-import { diagnoseTargets } from './diagnose-project.ts';
+import type { Context, Progress } from '../../common/command/context.ts';
+import { errors } from '../../common/errors/errors.ts';
+import { printable } from '../../common/text/printable.ts';
+import { diagnoseFacts, factsFor } from '../../diagnose/index.ts';
+import type { EndpointView } from '../../diagnose/judge/causes/define.ts';
+import { projectView } from '../../diagnose/judge/view.ts';
+import type { Report } from '../../diagnose/report/contract.ts';
+import { onlyTargets, targetsOf, withDatabase } from '../../diagnose/targets/index.ts';
+import type { Facts } from '../../facts/index.ts';
+import type { HistoryFact } from '../../facts/servers/harm.ts';
+import { distinctServers } from '../../facts/servers/info.ts';
+import { diagnoseTargets } from './diagnose-targets.ts';
+import type { HistorySource } from './history.ts';
+import { requestOf } from './request.ts';
 
 export interface InspectRequest extends Progress, HistorySource {
   /** Default: all targets of the project. */
@@ -54,7 +54,7 @@ export async function inspectStack(
   budgetMs: number,
   { folder: project, environment, signal }: Context,
 ): Promise<Report | null> {
-  const ownStack = (await import('../../diagnose/own-stack.ts')).ownStack(project, project, home);
+  const ownStack = (await import('./own-stack.ts')).ownStack(project, project, home);
   if (ownStack === null) return null;
   const probing = { budgetMs, windowMs: 200, write: false };
   const request = { ...probing, targets: [], project, environment, config: null, ownStack, history };

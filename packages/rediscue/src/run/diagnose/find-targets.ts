@@ -1,11 +1,11 @@
-import type { Context } from '../../../common/command/context.ts';
-import { loadConfig } from '../../../config/load.ts';
-import type { DiagnoseRequest } from '../../../diagnose/request.ts';
-import { withTimeToRead } from '../../../diagnose/targets/project/files.ts';
-import { reachTargets } from '../../../diagnose/targets/reach.ts';
-import { configuredName } from '../../../facts/targets/source-name.ts';
-import type { ReachedTarget } from '../../../redis/target/index.ts';
-import { ownStack } from '../../diagnose/own-stack.ts';
+import type { Context } from '../../common/command/context.ts';
+import { loadConfig } from '../../config/load.ts';
+import type { DiagnoseRequest } from '../../diagnose/request.ts';
+import { withTimeToRead } from '../../diagnose/targets/project/files.ts';
+import { reachTargets } from '../../diagnose/targets/reach.ts';
+import { configuredName } from '../../facts/targets/source-name.ts';
+import type { ReachedTarget } from '../../redis/target/index.ts';
+import { ownStack } from './own-stack.ts';
 
 /** A target, and how its servers are reached from here. It holds secrets. */
 export interface ProjectTarget extends ReachedTarget {

@@ -1,8 +1,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { World } from '../../../../../../testbed/index.ts';
-import type { Context } from '../../../common/command/context.ts';
+import { World } from '../../../../../testbed/index.ts';
+import type { Context } from '../../common/command/context.ts';
 import { isProgram } from './is-program.ts';
 
 test.each([

@@ -1,12 +1,12 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import type { Context } from '../../../common/command/context.ts';
-import { errors } from '../../../common/errors/errors.ts';
-import { findProgram, isPath } from '../../../common/os/find-program.ts';
-import { withSlashes } from '../../../common/os/windows.ts';
-import { loadConfig } from '../../../config/load.ts';
-import { pathWith } from '../../../diagnose/sources/watched-app/app-program.ts';
-import { appErrors } from '../../../diagnose/sources/watched-app/errors.ts';
+import type { Context } from '../../common/command/context.ts';
+import { errors } from '../../common/errors/errors.ts';
+import { findProgram, isPath } from '../../common/os/find-program.ts';
+import { withSlashes } from '../../common/os/windows.ts';
+import { loadConfig } from '../../config/load.ts';
+import { pathWith } from '../../diagnose/sources/watched-app/app-program.ts';
+import { appErrors } from '../../diagnose/sources/watched-app/errors.ts';
 
 /** Where one of these isn't installed, nobody means a host of that name. */
 const starters = /^(?:np[mx]|pnpm|yarn|bun|deno|node|python3?|uv|poetry|ruby|bundle|rails|php|java|mvn|dotnet|go)$/;
@@ -37,6 +37,6 @@ export async function isProgram(words: readonly string[], project: string, { env
 
 async function isUnknownName(word: string): Promise<boolean> {
   if (!/^[a-z][\w.-]*$/i.test(word)) return false;
-  const { resolveHost } = await import('../../../diagnose/sources/probes/wire/resolve.ts');
+  const { resolveHost } = await import('../../diagnose/sources/probes/wire/resolve.ts');
   return (await resolveHost(word, (ms) => ms, AbortSignal.timeout(5000))).addresses.length === 0;
 }

@@ -1,8 +1,8 @@
-import type { Context } from '../../../common/command/context.ts';
-import { errors } from '../../../common/errors/errors.ts';
-import type { ClusterRequest } from '../../../diagnose/sources/probes/kubernetes/cluster.ts';
-import { joinCluster } from '../../../diagnose/sources/probes/kubernetes/join.ts';
-import { inTunnel } from '../../../diagnose/sources/probes/tunnel.ts';
+import type { Context } from '../../common/command/context.ts';
+import { errors } from '../../common/errors/errors.ts';
+import type { ClusterRequest } from '../../diagnose/sources/probes/kubernetes/cluster.ts';
+import { joinCluster } from '../../diagnose/sources/probes/kubernetes/join.ts';
+import { inTunnel } from '../../diagnose/sources/probes/tunnel.ts';
 
 /** A diagnosis spends at most 8 s of it on reading the cluster. */
 const readingBudgetMs = 20_000;

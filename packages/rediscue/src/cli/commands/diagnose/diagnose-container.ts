@@ -15,7 +15,7 @@ import {
   whyNoCopy,
 } from '../../../diagnose/targets/of-container.ts';
 import type { AppContainersFact } from '../../../facts/apps/app-containers.ts';
-import { requestOf } from '../../diagnose/request.ts';
+import { requestOf } from '../../../run/diagnose/request.ts';
 import {
   type AppControls,
   type Checked,

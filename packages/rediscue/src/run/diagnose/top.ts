@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Context, Progress } from '../../../common/command/context.ts';
-import { durationOf } from '../../../common/command/duration-option.ts';
-import { documentInUse } from '../../../common/command/printed-command.ts';
-import { type ClusterNames, kubernetesOf } from '../../../diagnose/sources/probes/kubernetes/request.ts';
-import { TargetMeter, type TopDocument } from '../../../diagnose/top.ts';
-import { targetInUse } from '../../../stack/one-target.ts';
-import { type HistorySource, historyOf } from '../../diagnose/history.ts';
+import type { Context, Progress } from '../../common/command/context.ts';
+import { durationOf } from '../../common/command/duration-option.ts';
+import { documentInUse } from '../../common/command/printed-command.ts';
+import { type ClusterNames, kubernetesOf } from '../../diagnose/sources/probes/kubernetes/request.ts';
+import { TargetMeter, type TopDocument } from '../../diagnose/top.ts';
+import { targetInUse } from '../../stack/one-target.ts';
+import { type HistorySource, historyOf } from './history.ts';
 
 export interface TopRequest extends ClusterNames, Progress, HistorySource {
   /** Default: the project's Redis. */
