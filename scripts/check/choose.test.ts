@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { choose, treeRules } from './choose.ts';
 import { testFiles } from './test-kinds.ts';
 
-const unit = 'packages/rediscue/src/data/backup/pace.test.ts';
+const unit = 'packages/rediscue/src/data/backup/sources/pace.test.ts';
 const live = 'packages/rediscue/src/data/backup/verify.live.test.ts';
 const built = 'packages/rediscue/test/data/keys.live.test.ts';
 const journey = 'packages/rediscue/test/commands.journey.test.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { type Client, eventually, type Server, seeded, startServer, World } from '../../../../testbed/index.ts';
 import { contentsOf, restored, startArchive } from '../../src/data/archive/archive.fixture.ts';
-import { listBackups } from '../../src/data/backup/catalogue.ts';
+import { listBackups } from '../../src/data/backup/catalogue/index.ts';
 import { openStore } from '../../src/data/backup/stores/index.ts';
 import { rediscue, runCommand } from '../run.ts';
 

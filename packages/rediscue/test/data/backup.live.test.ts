@@ -11,11 +11,11 @@ import {
   startServer,
   World,
 } from '../../../../testbed/index.ts';
-import { findBackup } from '../../src/data/backup/catalogue.ts';
-import { conditionOf } from '../../src/data/backup/condition.ts';
-import { manifestOf } from '../../src/data/backup/identity.ts';
-import { sealed } from '../../src/data/backup/manifest.ts';
-import { jsonContent } from '../../src/data/backup/objects.ts';
+import { conditionOf } from '../../src/data/backup/catalogue/condition.ts';
+import { manifestOf } from '../../src/data/backup/catalogue/identity.ts';
+import { findBackup } from '../../src/data/backup/catalogue/index.ts';
+import { sealed } from '../../src/data/backup/format/manifest.ts';
+import { jsonContent } from '../../src/data/backup/format/objects.ts';
 import { storeBackup } from '../../src/data/backup/stored.fixture.ts';
 import { openStore } from '../../src/data/backup/stores/index.ts';
 import { runCommand } from '../run.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
 import { unattendedContext } from '../../src/common/command/context.ts';
-import { goneFolder } from '../../src/data/backup/known-folder.ts';
+import { goneFolder } from '../../src/data/backup/stores/known-folder.ts';
 import { backUp } from '../../src/data/commands/backup-create.ts';
 
 test.skipIf(!existsSync('/dev/shm'))('a store whose disk is gone is no new store', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { startServer, World } from '../../../../testbed/index.ts';
-import { snapshotWithModule } from '../../src/data/backup/with-module.fixture.ts';
+import { snapshotWithModule } from '../../src/data/backup/scratch/with-module.fixture.ts';
 import { runCommand } from '../run.ts';
 
 let world: World;

@@ -1,9 +1,9 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isRediscueError } from '../../src/common/errors/errors.ts';
-import { digestOf } from '../../src/data/archive/document.ts';
 import { archiveErrors } from '../../src/data/archive/errors.ts';
-import { encodeSegment, readSegment } from '../../src/data/archive/segment.ts';
+import { digestOf } from '../../src/data/archive/format/document.ts';
+import { encodeSegment, readSegment } from '../../src/data/archive/format/segment.ts';
 import { openStore } from '../../src/data/backup/stores/index.ts';
 import { CommandReader } from '../../src/redis/rdb/index.ts';
 import type { FuzzTarget } from './target.ts';

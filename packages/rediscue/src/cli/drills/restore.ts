@@ -1,8 +1,8 @@
 import { milliseconds } from '../../common/text/layout.ts';
 import { upperFirst } from '../../common/text/letter-case.ts';
 import { plural } from '../../common/text/plural.ts';
+import { skippedLines } from '../../data/backup/catalogue/skipped-lines.ts';
 import type { DrillRecord } from '../../data/backup/drill.ts';
-import { skippedLines } from '../../data/backup/skipped-lines.ts';
 import { drillBackup, lossText } from '../../verify/drills/restore.ts';
 import { printReport } from '../check-report.ts';
 import type { Call, Outcome, World } from '../command.ts';

@@ -4,13 +4,13 @@ import { ContentDigest, type ContentDigestResult, readSnapshot } from '../../red
 import { Replica } from '../../redis/replication/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
-import { listBackups } from '../backup/catalogue.ts';
+import { listBackups } from '../backup/catalogue/index.ts';
+import { shardContent } from '../backup/format/shard-content.ts';
 import { backupOfFiles } from '../backup/from-files/backup-of-files.ts';
 import { dataFilesAt } from '../backup/from-files/data-files.ts';
-import { shardContent } from '../backup/shard-content.ts';
 import { type BackupStore, openStore } from '../backup/stores/index.ts';
 import { type ArchiveEvent, keepArchive } from './index.ts';
-import type { RebuiltBackup } from './rebuild.ts';
+import type { RebuiltBackup } from './replay/rebuild.ts';
 import { type PointInTime, planReplay, rebuild } from './restore.ts';
 
 const never = new AbortController().signal;

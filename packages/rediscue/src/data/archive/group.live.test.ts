@@ -13,9 +13,9 @@ import {
   startServer,
   World,
 } from '../../../../../testbed/index.ts';
-import { listBackups } from '../backup/catalogue.ts';
+import { listBackups } from '../backup/catalogue/index.ts';
 import { contentsOf, restored, startArchive } from './archive.fixture.ts';
-import { archivedSpan, completenessOf } from './archived-until.ts';
+import { archivedSpan, completenessOf } from './format/archived-until.ts';
 
 const timeout = 120_000;
 const config = { 'repl-diskless-sync-delay': '0' };

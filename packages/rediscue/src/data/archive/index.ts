@@ -2,18 +2,18 @@ import { isRediscueError } from '../../common/errors/errors.ts';
 import { deadline } from '../../common/time/deadline.ts';
 import type { Target } from '../../redis/target/index.ts';
 import type { ContentTransform } from '../backup/encryption/index.ts';
-import { guardSpace } from '../backup/server-disk.ts';
 import { findSources, type SourceGroup } from '../backup/sources/find.ts';
+import { guardSpace } from '../backup/sources/server-disk.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
-import { Bases } from './bases.ts';
-import { ClockWatch, checkEveryMs } from './clock.ts';
 import { archiveErrors } from './errors.ts';
-import { FailedAttempts, type TroubleEvent } from './failed-attempts.ts';
-import { Follower } from './follower.ts';
-import { awaitOtherShards } from './parts.ts';
-import type { UncheckedReason } from './planned-stop.ts';
-import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test.ts';
-import { type MissingPart, watchStore } from './store-watch.ts';
+import { Bases } from './record/bases.ts';
+import { ClockWatch, checkEveryMs } from './record/clock.ts';
+import { FailedAttempts, type TroubleEvent } from './record/failed-attempts.ts';
+import { Follower } from './record/follower.ts';
+import { awaitOtherShards } from './record/parts.ts';
+import type { UncheckedReason } from './record/planned-stop.ts';
+import { type MissingPart, watchStore } from './record/store-watch.ts';
+import { type RestorableRange, type SelfTestOptions, testRegularly } from './self-test/index.ts';
 
 /** Progress events, for the caller to show. */
 export type ArchiveEvent =

@@ -1,7 +1,13 @@
 export { type Accident, marginMs } from './accidents/accident.ts';
 export { byWeight, findAccidents } from './accidents/find-accidents.ts';
-export { type ArchivedSpan, archivedSpan, archivedUntil, type Completeness, completenessOf } from './archived-until.ts';
-export { type RebuiltBackup, rebuild } from './rebuild.ts';
-export { rehearseIfRoom } from './rehearsal.ts';
-export { occurrenceNotes, type PointInTime, planReplay, type ReplayPlan } from './replay-plan.ts';
-export { usualNames } from './usual-names.ts';
+export { usualNames } from './commands/usual-names.ts';
+export {
+  type ArchivedSpan,
+  archivedSpan,
+  archivedUntil,
+  type Completeness,
+  completenessOf,
+} from './format/archived-until.ts';
+export { type RebuiltBackup, rebuild } from './replay/rebuild.ts';
+export { occurrenceNotes, type PointInTime, planReplay, type ReplayPlan } from './replay/replay-plan.ts';
+export { rehearseIfRoom } from './self-test/rehearsal.ts';

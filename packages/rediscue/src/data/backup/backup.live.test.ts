@@ -14,15 +14,15 @@ import {
 } from '../../../../../testbed/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
-import { findBackup, listBackups } from './catalogue.ts';
+import { findBackup, listBackups } from './catalogue/index.ts';
 import { createBackup } from './create/index.ts';
 import { type ContentTransform, createDecryption, createEncryptionLike } from './encryption/index.ts';
-import type { Manifest } from './manifest.ts';
-import { backupOfSnapshot } from './of-snapshot.ts';
+import type { Manifest } from './format/manifest.ts';
+import { backupOfSnapshot } from './format/of-snapshot.ts';
+import type { ReadableStore } from './format/shard-content.ts';
 import { defaultNames } from './restore/data-folder.ts';
 import { restoreToFolder } from './restore/to-folder.ts';
 import { restoreToServer } from './restore/to-server.ts';
-import type { ReadableStore } from './shard-content.ts';
 import { type BackupStore, openStore } from './stores/index.ts';
 import { verifyBackup } from './verify.ts';
 

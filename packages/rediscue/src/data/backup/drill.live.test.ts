@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { overwrite, serverBinary, startServer, World } from '../../../../../testbed/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
-import { findBackup } from './catalogue.ts';
+import { findBackup } from './catalogue/index.ts';
 import { createBackup } from './create/index.ts';
 import { type DrillRecord, drillRestore } from './drill.ts';
 import { storeErrors } from './stores/errors.ts';

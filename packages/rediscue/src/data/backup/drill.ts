@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { isRediscueError } from '../../common/errors/errors.ts';
-import { jsonContent } from './objects.ts';
+import { jsonContent } from './format/objects.ts';
 import type { BackupStore } from './stores/index.ts';
 import { type VerifyRequest, verifyBackup } from './verify.ts';
 

@@ -6,7 +6,7 @@ import { bytes } from '../../common/text/bytes.ts';
 import { plural } from '../../common/text/plural.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { replyClass } from '../../redis/errors/reply.ts';
-import { shortId } from './identity.ts';
+import { shortId } from './catalogue/identity.ts';
 import { grantText } from './sources/errors.ts';
 
 interface DamageDetails {

@@ -16,10 +16,10 @@ import {
 } from '../../../../../testbed/index.ts';
 import { parseTarget } from '../../redis/target/index.ts';
 import { findServerProgram } from '../../stack/files/server-program.ts';
-import { findBackup, listBackups } from './catalogue.ts';
+import { manifestOf } from './catalogue/identity.ts';
+import { findBackup, listBackups } from './catalogue/index.ts';
 import { createBackup } from './create/index.ts';
 import { type ContentTransform, createDecryption, createEncryptionLike } from './encryption/index.ts';
-import { manifestOf } from './identity.ts';
 import { defaultNames } from './restore/data-folder.ts';
 import { restoreToFolder } from './restore/to-folder.ts';
 import { type BackupStore, openStore } from './stores/index.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { listen, startServer, World } from '../../../../../testbed/index.ts';
 import { Crc64 } from '../../redis/rdb/crc64.ts';
 import { parseTarget } from '../../redis/target/index.ts';
-import { conditionOf } from './condition.ts';
+import { conditionOf } from './catalogue/condition.ts';
 import { createBackup } from './create/index.ts';
 import { defaultNames } from './restore/data-folder.ts';
 import { saveCurrentData } from './restore/safety-copy.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { manifestOf, newId, verificationOf } from './identity.ts';
-import type { Manifest, Verification } from './manifest.ts';
+import { manifestOf, newId, verificationOf } from './catalogue/identity.ts';
+import type { Manifest, Verification } from './format/manifest.ts';
 
 interface StoredBackupOptions {
   isProven?: boolean;

@@ -4,16 +4,16 @@ import { isDeepStrictEqual } from 'node:util';
 import { isRediscueError, RediscueError } from '../../common/errors/errors.ts';
 import { isSystemError, reason } from '../../common/errors/system-error.ts';
 import { ContentDigest } from '../../redis/rdb/index.ts';
+import { damageOf, verificationOf } from './catalogue/identity.ts';
 import { encryptionErrors } from './encryption/errors.ts';
 import { backupErrors } from './errors.ts';
-import { Examination } from './examination.ts';
-import { damageOf, verificationOf } from './identity.ts';
-import type { Extra, KeptBackup, Shard, Verification } from './manifest.ts';
-import { assertScratchTakes, fullDisk } from './no-room.ts';
-import { discard, jsonContent } from './objects.ts';
-import { assertSame, extractShard, type ReadableStore, shardContent } from './shard-content.ts';
-import { SnapshotServer } from './snapshot-server.ts';
+import { Examination } from './format/examination.ts';
+import type { Extra, KeptBackup, Shard, Verification } from './format/manifest.ts';
+import { discard, jsonContent } from './format/objects.ts';
+import { assertSame, extractShard, type ReadableStore, shardContent } from './format/shard-content.ts';
+import { SnapshotServer } from './scratch/snapshot-server.ts';
 import { storeErrors } from './stores/errors.ts';
+import { assertScratchTakes, fullDisk } from './stores/no-room.ts';
 
 /** Errors that mean the backup itself is damaged, not just that this machine can't read it. */
 const disproofs: readonly string[] = [

@@ -2,12 +2,12 @@ import type { Context, Progress } from '../../common/command/context.ts';
 import { milliseconds } from '../../common/text/layout.ts';
 import { signalWithin } from '../../common/time/deadline.ts';
 import { oneTarget } from '../../stack/one-target.ts';
-import { coverageOf } from '../archive/coverage.ts';
+import { coverageOf } from '../archive/format/coverage.ts';
 import { type ArchiveEvent, keepArchive } from '../archive/index.ts';
-import { chosenStore } from '../backup/chosen-store.ts';
+import { originOf } from '../backup/catalogue/identity.ts';
 import { createEncryption } from '../backup/encryption/index.ts';
-import { originOf } from '../backup/identity.ts';
-import { type ScratchChoice, scratchOf } from '../backup/scratch.ts';
+import { type ScratchChoice, scratchOf } from '../backup/scratch/index.ts';
+import { chosenStore } from '../backup/stores/chosen-store.ts';
 
 interface ArchiveRequest extends ScratchChoice, Progress {
   target?: string | undefined;

@@ -1,12 +1,12 @@
 import type { Context } from '../../common/command/context.ts';
 import { archivedSpan } from '../archive/restore.ts';
-import { type BackupListing, findBackup, listBackups } from '../backup/catalogue.ts';
-import { existingStore } from '../backup/chosen-store.ts';
-import { total } from '../backup/contents.ts';
-import { pickFullerBackup } from '../backup/emptied.ts';
-import type { KeptBackup } from '../backup/manifest.ts';
-import { refuseFile } from '../backup/refuse-file.ts';
-import { skippedDocument } from '../backup/skipped-lines.ts';
+import { pickFullerBackup } from '../backup/catalogue/emptied.ts';
+import { type BackupListing, findBackup, listBackups } from '../backup/catalogue/index.ts';
+import { refuseFile } from '../backup/catalogue/refuse-file.ts';
+import { skippedDocument } from '../backup/catalogue/skipped-lines.ts';
+import { total } from '../backup/format/contents.ts';
+import type { KeptBackup } from '../backup/format/manifest.ts';
+import { existingStore } from '../backup/stores/chosen-store.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 
 export interface ListRequest {

@@ -2,12 +2,12 @@ import { hasConsent, type Questions } from '../../common/command/consent.ts';
 import type { Context } from '../../common/command/context.ts';
 import { errors } from '../../common/errors/errors.ts';
 import { defaultRetention } from '../../config/default-retention.ts';
-import { type BackupListing, listBackups } from '../backup/catalogue.ts';
-import { existingStore } from '../backup/chosen-store.ts';
-import { contentsOf, total } from '../backup/contents.ts';
-import { sweep } from '../backup/objects.ts';
+import { type BackupListing, listBackups } from '../backup/catalogue/index.ts';
+import { contentsOf, total } from '../backup/format/contents.ts';
+import { sweep } from '../backup/format/objects.ts';
 import { type Decision, planRetention, type RetentionRules } from '../backup/retention/plan.ts';
 import { removeBackup } from '../backup/retention/removal.ts';
+import { existingStore } from '../backup/stores/chosen-store.ts';
 
 export interface PruneRequest extends Questions<PrunePlan> {
   store?: string | undefined;

@@ -5,8 +5,10 @@ import { intoOwnDatabase } from '../../redis/target/own-database.ts';
 import { nameWithLogin } from '../../stack/name-with-login.ts';
 import { oneTarget } from '../../stack/one-target.ts';
 import { archiveErrors } from '../archive/errors.ts';
-import { latestBeforeJump } from '../archive/repeated-times.ts';
-import { restorablePeriods } from '../archive/replay-plan.ts';
+import { latestBeforeJump } from '../archive/format/repeated-times.ts';
+import { listArchived, listTimelines } from '../archive/format/timeline.ts';
+import { restorablePeriods } from '../archive/replay/replay-plan.ts';
+import { earlierPeriod, firstOfFlush, restoreWords } from '../archive/replay/restore-words.ts';
 import {
   type Accident,
   type ArchivedSpan,
@@ -15,13 +17,11 @@ import {
   completenessOf,
   findAccidents,
 } from '../archive/restore.ts';
-import { earlierPeriod, firstOfFlush, restoreWords } from '../archive/restore-words.ts';
-import { listArchived, listTimelines } from '../archive/timeline.ts';
-import { listBackups, namesOf } from '../backup/catalogue.ts';
-import { existingStore } from '../backup/chosen-store.ts';
+import { originOf } from '../backup/catalogue/identity.ts';
+import { listBackups, namesOf } from '../backup/catalogue/index.ts';
 import type { DecryptionKeys } from '../backup/encryption/index.ts';
-import { originOf } from '../backup/identity.ts';
-import { readableStore } from '../backup/readable-store.ts';
+import { readableStore } from '../backup/format/readable-store.ts';
+import { existingStore } from '../backup/stores/chosen-store.ts';
 
 export interface TimelineRequest extends DecryptionKeys, Progress {
   /** Default: the first server that the store has an archive of. */

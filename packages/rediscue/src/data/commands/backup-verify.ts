@@ -1,16 +1,16 @@
 import type { Context, Progress } from '../../common/command/context.ts';
-import { imageOf, verifyWithAnyProgram } from '../backup/any-program.ts';
-import { findBackup } from '../backup/catalogue.ts';
-import { existingStore } from '../backup/chosen-store.ts';
-import { noteDamage } from '../backup/damage-notes.ts';
-import { findFullerBackup, fullerDocument } from '../backup/emptied.ts';
+import { noteDamage } from '../backup/catalogue/damage-notes.ts';
+import { findFullerBackup, fullerDocument } from '../backup/catalogue/emptied.ts';
+import { findBackup } from '../backup/catalogue/index.ts';
+import { refuseFile } from '../backup/catalogue/refuse-file.ts';
+import { skippedDocument } from '../backup/catalogue/skipped-lines.ts';
 import type { DecryptionKeys } from '../backup/encryption/index.ts';
 import { explainInterruption } from '../backup/explain-interruption.ts';
-import { readableStore } from '../backup/readable-store.ts';
-import { refuseFile } from '../backup/refuse-file.ts';
+import { readableStore } from '../backup/format/readable-store.ts';
 import { findStrays, strayDocument } from '../backup/restore/stray-keys.ts';
-import { type ScratchChoice, scratchOf } from '../backup/scratch.ts';
-import { skippedDocument } from '../backup/skipped-lines.ts';
+import { imageOf, verifyWithAnyProgram } from '../backup/scratch/any-program.ts';
+import { type ScratchChoice, scratchOf } from '../backup/scratch/index.ts';
+import { existingStore } from '../backup/stores/chosen-store.ts';
 import { verifyBackup } from '../backup/verify.ts';
 
 export interface VerifyBackupRequest extends DecryptionKeys, ScratchChoice, Progress {

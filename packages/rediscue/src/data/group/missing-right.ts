@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../common/errors/errors.ts';
 import type { Target } from '../../redis/target/index.ts';
-import { withHint } from '../backup/no-room.ts';
 import { grantText, userOf } from '../backup/sources/errors.ts';
+import { withHint } from '../backup/stores/no-room.ts';
 
 /** The command that a server's refusal names, wherever that is quoted. */
 export const refusedCommandIn = (text: string): string | undefined =>

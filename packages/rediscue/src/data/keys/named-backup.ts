@@ -1,11 +1,11 @@
 import type { Context, Progress } from '../../common/command/context.ts';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { loadConfig } from '../../config/load.ts';
-import { findBackup } from '../backup/catalogue.ts';
-import { existingStore } from '../backup/chosen-store.ts';
-import { timeOf } from '../backup/identity.ts';
-import type { Manifest } from '../backup/manifest.ts';
-import { skippedLines } from '../backup/skipped-lines.ts';
+import { timeOf } from '../backup/catalogue/identity.ts';
+import { findBackup } from '../backup/catalogue/index.ts';
+import { skippedLines } from '../backup/catalogue/skipped-lines.ts';
+import type { Manifest } from '../backup/format/manifest.ts';
+import { existingStore } from '../backup/stores/chosen-store.ts';
 import type { BackupStore } from '../backup/stores/index.ts';
 
 interface NamedBackup {

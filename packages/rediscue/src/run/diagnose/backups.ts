@@ -7,13 +7,13 @@ import { dayMs, parseDuration } from '../../common/time/duration.ts';
 import type { Config } from '../../config/read.ts';
 import { targetOf } from '../../config/targets.ts';
 import { variablesOf } from '../../config/variables.ts';
-import { archivedUntil } from '../../data/archive/archived-until.ts';
-import { findBackup } from '../../data/backup/catalogue.ts';
-import { conditionOf, damagedIn } from '../../data/backup/condition.ts';
-import { notedStores } from '../../data/backup/damage-notes.ts';
-import { originOf } from '../../data/backup/identity.ts';
-import { openProjectStore } from '../../data/backup/project-store.ts';
+import { archivedUntil } from '../../data/archive/format/archived-until.ts';
+import { conditionOf, damagedIn } from '../../data/backup/catalogue/condition.ts';
+import { notedStores } from '../../data/backup/catalogue/damage-notes.ts';
+import { originOf } from '../../data/backup/catalogue/identity.ts';
+import { findBackup } from '../../data/backup/catalogue/index.ts';
 import type { BackupStore } from '../../data/backup/stores/index.ts';
+import { openProjectStore } from '../../data/backup/stores/project-store.ts';
 import type { BackupsFact, OtherStoresFact } from '../../facts/index.ts';
 
 /** Only a fix needs the end of the archive, so a slow store doesn't hold up the diagnosis for it. */

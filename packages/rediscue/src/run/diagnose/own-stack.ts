@@ -25,7 +25,7 @@ export async function diagnosedStack(project: string, context: Context): Promise
   const own = { ...found, proxy: found.proxy && { ...found.proxy, primary } };
   const data = missingData(files.folder);
   if (data.length === 0) return own;
-  const { newestBackup } = await import('../../data/backup/newest-of-stack.ts');
+  const { newestBackup } = await import('../../data/backup/catalogue/newest-of-stack.ts');
   return { ...own, fact: { ...own.fact, missing: { data, backup: await newestBackup(stack, context) } } };
 }
 

@@ -3,7 +3,7 @@ import { stat, truncate } from 'node:fs/promises';
 import { AppWrites } from '../../data/backup/gap/app-writes.ts';
 import { Recorder } from '../../data/backup/gap/recorder.ts';
 import { writeCountsOf } from '../../data/backup/restore/other-writers.ts';
-import { guardSpace } from '../../data/backup/server-disk.ts';
+import { guardSpace } from '../../data/backup/sources/server-disk.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
 import type { Replica } from '../../redis/replication/index.ts';
 import { runErrors } from '../contract/errors.ts';

@@ -1,5 +1,5 @@
 import { until } from '../../common/time/wait.ts';
-import { diskOf, estimateSnapshot } from '../../data/backup/server-disk.ts';
+import { diskOf, estimateSnapshot } from '../../data/backup/sources/server-disk.ts';
 import { listed } from '../../diagnose/judge/causes/declared/server.ts';
 import { namedFields, RedisError, text } from '../../redis/index.ts';
 import type { Target } from '../../redis/target/index.ts';

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { plural } from '../../common/text/plural.ts';
 import { quoted } from '../../common/text/quoted.ts';
-import { findBackup } from '../../data/backup/catalogue.ts';
+import { findBackup } from '../../data/backup/catalogue/index.ts';
 import { createDecryption, type DecryptionKeys } from '../../data/backup/encryption/index.ts';
-import type { Manifest } from '../../data/backup/manifest.ts';
-import type { ReadableStore } from '../../data/backup/shard-content.ts';
+import type { Manifest } from '../../data/backup/format/manifest.ts';
+import type { ReadableStore } from '../../data/backup/format/shard-content.ts';
 import { openStore } from '../../data/backup/stores/index.ts';
 import type { Tools } from '../servers/tools.ts';
 

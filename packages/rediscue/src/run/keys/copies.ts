@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { errors } from '../../common/errors/errors.ts';
 import { isSystemError, reason } from '../../common/errors/system-error.ts';
 import { giveBack } from '../../common/os/file-owner.ts';
-import { guardSpace } from '../../data/backup/server-disk.ts';
+import { guardSpace } from '../../data/backup/sources/server-disk.ts';
 import { keysErrors } from '../../data/keys/index.ts';
 import type { Tools } from '../servers/tools.ts';
 import { UsedLength } from './used-length.ts';

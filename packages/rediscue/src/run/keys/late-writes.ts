@@ -1,10 +1,10 @@
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
-import { withHint } from '../../data/backup/no-room.ts';
 import type { Delivery, LateWrites } from '../../data/backup/restore/overwriter.ts';
 import { mayWrite, type Selection } from '../../data/backup/restore/some-keys.ts';
 import type { KeyCommand } from '../../data/backup/restore/take-back.ts';
 import { indexValues } from '../../data/backup/restore/value-index.ts';
+import { withHint } from '../../data/backup/stores/no-room.ts';
 import { keysErrors } from '../../data/keys/index.ts';
 import { nameOf, readCommands } from '../../data/keys/load/commands.ts';
 import type { Tools } from '../servers/tools.ts';

@@ -1,7 +1,7 @@
 import { planReplay, rebuild, usualNames } from '../../data/archive/restore.ts';
-import { withProgramOrImage } from '../../data/backup/any-program.ts';
-import { listBackups } from '../../data/backup/catalogue.ts';
-import type { KeptBackup } from '../../data/backup/manifest.ts';
+import { listBackups } from '../../data/backup/catalogue/index.ts';
+import type { KeptBackup } from '../../data/backup/format/manifest.ts';
+import { withProgramOrImage } from '../../data/backup/scratch/any-program.ts';
 import type { Tools } from '../servers/tools.ts';
 import { type BackupSource, openBackup } from './backup-source.ts';
 

@@ -7,7 +7,7 @@ import { GapFiles, type GapState } from '../../data/backup/gap/files.ts';
 import { Gap } from '../../data/backup/gap/gap.ts';
 import { announceRestore } from '../../data/backup/restore/in-progress.ts';
 import { saveCurrentData } from '../../data/backup/restore/safety-copy.ts';
-import { scratchOf } from '../../data/backup/scratch.ts';
+import { scratchOf } from '../../data/backup/scratch/index.ts';
 import { findSources } from '../../data/backup/sources/find.ts';
 import { assertNoneLost } from '../../data/backup/sources/own-snapshot.ts';
 import { openStore } from '../../data/backup/stores/index.ts';

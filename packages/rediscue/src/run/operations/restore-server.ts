@@ -4,10 +4,9 @@ import { z } from 'zod';
 import { isRediscueError } from '../../common/errors/errors.ts';
 import { plural } from '../../common/text/plural.ts';
 import { explainInterruption } from '../../data/backup/explain-interruption.ts';
+import type { Manifest } from '../../data/backup/format/manifest.ts';
+import { notDumpedLines } from '../../data/backup/format/not-dumped.ts';
 import { readDefinitions } from '../../data/backup/indexes/definitions.ts';
-import type { Manifest } from '../../data/backup/manifest.ts';
-import { withHint } from '../../data/backup/no-room.ts';
-import { notDumpedLines } from '../../data/backup/not-dumped.ts';
 import { readCurrentData } from '../../data/backup/restore/current-data.ts';
 import { settleLossOf } from '../../data/backup/restore/settle-loss.ts';
 import { strayLines } from '../../data/backup/restore/stray-keys.ts';
@@ -16,8 +15,9 @@ import {
   type RestoreToServerRequest,
   restoreToServer,
 } from '../../data/backup/restore/to-server.ts';
-import { assertDiskTakes } from '../../data/backup/server-disk.ts';
 import { askPrimaries } from '../../data/backup/sources/ask-primaries.ts';
+import { assertDiskTakes } from '../../data/backup/sources/server-disk.ts';
+import { withHint } from '../../data/backup/stores/no-room.ts';
 import { onlyIfUnusable } from '../../data/group/unusable.ts';
 import { infoNumber } from '../../facts/servers/info.ts';
 import { parseInfo } from '../../redis/index.ts';

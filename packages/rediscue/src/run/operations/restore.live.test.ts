@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Client, type Server, serverBinary, startServer, World } from '../../../../../testbed/index.ts';
 import { startArchive } from '../../data/archive/archive.fixture.ts';
-import { listBackups } from '../../data/backup/catalogue.ts';
+import { listBackups } from '../../data/backup/catalogue/index.ts';
 import { createBackup } from '../../data/backup/create/index.ts';
 import { defaultNames } from '../../data/backup/restore/data-folder.ts';
 import { openStore } from '../../data/backup/stores/index.ts';

@@ -61,7 +61,7 @@ export async function saveSnapshot(
     : openSnapshot(group, target, signal, { greeting }));
   let isKept = false;
   using _ = { [Symbol.dispose]: () => isKept || replica[Symbol.dispose]() };
-  const { Examination } = await import('../../data/backup/examination.ts');
+  const { Examination } = await import('../../data/backup/format/examination.ts');
   const examination = new Examination(replica.snapshotBytes);
   const examined = async function* (chunks: AsyncIterable<Buffer>) {
     for await (const chunk of chunks) {

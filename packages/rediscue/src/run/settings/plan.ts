@@ -1,6 +1,6 @@
 import { bytes } from '../../common/text/bytes.ts';
 import { quoted } from '../../common/text/quoted.ts';
-import { diskOf } from '../../data/backup/server-disk.ts';
+import { diskOf } from '../../data/backup/sources/server-disk.ts';
 import { shellLines } from '../../diagnose/judge/actions/shell.ts';
 import { clientOf } from '../../diagnose/judge/causes/cloud/clients/index.ts';
 import { changeSetting, managedBy, wayOf } from '../../diagnose/judge/causes/cloud/managed.ts';

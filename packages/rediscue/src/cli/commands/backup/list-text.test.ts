@@ -2,7 +2,7 @@ import { unlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { World } from '../../../../../../testbed/index.ts';
-import { listBackups } from '../../../data/backup/catalogue.ts';
+import { listBackups } from '../../../data/backup/catalogue/index.ts';
 import { storeBackup } from '../../../data/backup/stored.fixture.ts';
 import { openStore } from '../../../data/backup/stores/index.ts';
 import { listText } from './list-text.ts';

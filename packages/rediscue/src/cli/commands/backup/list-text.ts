@@ -3,10 +3,10 @@ import { tableOf, toLeft, toRight, widthOf } from '../../../common/text/columns.
 import { cut } from '../../../common/text/cut.ts';
 import { ascii, plural, wrap } from '../../../common/text/layout.ts';
 import { isInFuture } from '../../../common/time/duration.ts';
-import type { BackupListing } from '../../../data/backup/catalogue.ts';
-import { total } from '../../../data/backup/contents.ts';
-import { shortIds, timeOf } from '../../../data/backup/identity.ts';
-import type { KeptBackup } from '../../../data/backup/manifest.ts';
+import { shortIds, timeOf } from '../../../data/backup/catalogue/identity.ts';
+import type { BackupListing } from '../../../data/backup/catalogue/index.ts';
+import { total } from '../../../data/backup/format/contents.ts';
+import type { KeptBackup } from '../../../data/backup/format/manifest.ts';
 import type { Terminal } from '../../command.ts';
 import { ageText } from './age-text.ts';
 

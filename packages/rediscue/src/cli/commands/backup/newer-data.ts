@@ -1,4 +1,4 @@
-import type { Manifest } from '../../../data/backup/manifest.ts';
+import type { Manifest } from '../../../data/backup/format/manifest.ts';
 
 /** What a scratch server that loaded a backup has shown. */
 export const matchText = ({ isCompared = true }: { isCompared?: boolean | undefined }): string =>

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readdirSync, symlinkSync, utimesSync, writeFileS
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { can, smallDisk, World } from '../../../../../../testbed/index.ts';
-import { newId } from '../../../data/backup/identity.ts';
+import { newId } from '../../../data/backup/catalogue/identity.ts';
 import { daysAgo, storeBackup } from '../../../data/backup/stored.fixture.ts';
 import { readCall } from '../../arguments.ts';
 import type { Command, World as CommandWorld, Outcome } from '../../command.ts';

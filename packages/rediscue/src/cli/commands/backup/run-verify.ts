@@ -1,7 +1,7 @@
 import { milliseconds, plural } from '../../../common/text/layout.ts';
 import { jsonText } from '../../../common/values/json.ts';
+import { skippedLines } from '../../../data/backup/catalogue/skipped-lines.ts';
 import { strayLines } from '../../../data/backup/restore/stray-keys.ts';
-import { skippedLines } from '../../../data/backup/skipped-lines.ts';
 import { verifyStored } from '../../../data/commands/backup-verify.ts';
 import { showing } from '../../callbacks.ts';
 import type { Call, Outcome, World } from '../../command.ts';

@@ -1,7 +1,7 @@
 import { bytes } from '../../../common/text/bytes.ts';
 import { plural } from '../../../common/text/layout.ts';
-import { contentsOf } from '../../../data/backup/contents.ts';
-import type { Manifest } from '../../../data/backup/manifest.ts';
+import { contentsOf } from '../../../data/backup/format/contents.ts';
+import type { Manifest } from '../../../data/backup/format/manifest.ts';
 
 /** Warns that `fuller`, an older backup, has far more data. No lines if it is null. */
 export function shrunkWarning(manifest: Manifest, fuller: Manifest | null): string[] {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventually, startServer, World } from '../../../../../../testbed/index.ts';
 import { keyPattern } from '../../../redis/index.ts';
 import { contentsOf, startArchive } from '../archive.fixture.ts';
-import { listTimelines } from '../timeline.ts';
+import { listTimelines } from '../format/timeline.ts';
 import { findAccidents } from './find-accidents.ts';
 
 const signal = new AbortController().signal;

@@ -1,5 +1,5 @@
-import { readRenamed } from '../renamed-commands.ts';
-import { listTimelines } from '../timeline.ts';
+import { readRenamed } from '../commands/renamed-commands.ts';
+import { listTimelines } from '../format/timeline.ts';
 import type { Accident } from './accident.ts';
 import { keysAfter, type PlacedAccident } from './levels.ts';
 import { type ReadRequest, ShardReader } from './read-shard.ts';

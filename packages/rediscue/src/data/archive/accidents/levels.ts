@@ -1,4 +1,4 @@
-import type { KeyCount } from '../key-counts.ts';
+import type { KeyCount } from '../format/key-counts.ts';
 import type { Accident } from './accident.ts';
 
 /** Keys that are gone within this time are gone at once. */

@@ -1,12 +1,12 @@
 import { restoreCommandNames } from '../../../common/redis/restore-commands.ts';
 import { dayMs } from '../../../common/time/duration.ts';
 import type { KeyPattern } from '../../../redis/index.ts';
-import type { ReadableStore } from '../../backup/shard-content.ts';
-import { CommandScanner, type ScannedCommand } from '../command-scanner.ts';
-import { jumpsOver, latestTimeIn, occurrenceIn } from '../repeated-times.ts';
-import { lastSegment, readSegment, type SegmentContent, segmentsOf } from '../segment.ts';
-import { timeAt } from '../stream.ts';
-import type { Timeline } from '../timeline.ts';
+import type { ReadableStore } from '../../backup/format/shard-content.ts';
+import { CommandScanner, type ScannedCommand } from '../commands/command-scanner.ts';
+import { jumpsOver, latestTimeIn, occurrenceIn } from '../format/repeated-times.ts';
+import { lastSegment, readSegment, type SegmentContent, segmentsOf } from '../format/segment.ts';
+import { timeAt } from '../format/stream.ts';
+import type { Timeline } from '../format/timeline.ts';
 import { type Accident, marginMs } from './accident.ts';
 import { Deletions } from './deletions.ts';
 import { Levels, type PlacedAccident } from './levels.ts';

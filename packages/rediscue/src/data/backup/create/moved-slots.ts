@@ -1,7 +1,7 @@
 import type { Target } from '../../../redis/target/index.ts';
 import { tlsOptionsAt } from '../../../redis/target/tls-options.ts';
 import { backupErrors } from '../errors.ts';
-import type { Manifest } from '../manifest.ts';
+import type { Manifest } from '../format/manifest.ts';
 import { findSources, type SourceGroup } from '../sources/find.ts';
 import { type ReshardState, reshardStates } from '../sources/reshard.ts';
 import { createErrors } from './errors.ts';

@@ -2,14 +2,14 @@ import { infoNumber } from '../../../facts/servers/info.ts';
 import { type Connection, parseInfo } from '../../../redis/index.ts';
 import { Replica } from '../../../redis/replication/index.ts';
 import type { Endpoint, Target } from '../../../redis/target/index.ts';
-import { compressed } from '../compression.ts';
 import type { ContentTransform } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
-import type { Manifest, Shard } from '../manifest.ts';
-import type { Pace } from '../pace.ts';
-import type { SpaceGuard } from '../server-disk.ts';
+import { compressed } from '../format/compression.ts';
+import type { Manifest, Shard } from '../format/manifest.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
+import type { Pace } from '../sources/pace.ts';
+import type { SpaceGuard } from '../sources/server-disk.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { createErrors } from './errors.ts';
 
@@ -70,7 +70,7 @@ export async function saveShard(
   let isKept = false;
   using _ = { [Symbol.dispose]: () => isKept || replica[Symbol.dispose]() };
   // Loaded while the server already works.
-  const { Examination } = await import('../examination.ts');
+  const { Examination } = await import('../format/examination.ts');
   const examination = new Examination(replica.snapshotBytes);
   async function* examined(): AsyncGenerator<Buffer> {
     for await (const chunk of replica.snapshot()) {

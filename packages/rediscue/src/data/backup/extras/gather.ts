@@ -13,9 +13,9 @@ import {
   text,
 } from '../../../redis/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
+import type { Extra } from '../format/manifest.ts';
 import type { IndexDefinition } from '../indexes/create-command.ts';
 import { createCommandOf } from '../indexes/create-command.ts';
-import type { Extra } from '../manifest.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import { configurationText } from './configuration.ts';
 

@@ -1,8 +1,8 @@
 import type { Target } from '../../../redis/target/index.ts';
-import { compressed } from '../compression.ts';
 import { type ContentTransform, encryptedEnding } from '../encryption/index.ts';
-import type { Extra, Manifest } from '../manifest.ts';
-import { textContent } from '../objects.ts';
+import { compressed } from '../format/compression.ts';
+import type { Extra, Manifest } from '../format/manifest.ts';
+import { textContent } from '../format/objects.ts';
 import type { SourceGroup } from '../sources/find.ts';
 import type { BackupStore } from '../stores/index.ts';
 import { gatherExtras } from './gather.ts';

@@ -2,8 +2,8 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { ContentDigest, type KeyRecord, readSnapshot } from '../../../redis/rdb/index.ts';
-import { total } from '../contents.ts';
-import { shardContent } from '../shard-content.ts';
+import { total } from '../format/contents.ts';
+import { shardContent } from '../format/shard-content.ts';
 import type { FilesBackup } from './backup-of-files.ts';
 import type { DataFiles } from './data-files.ts';
 

@@ -1,16 +1,16 @@
 import { createReadStream } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import type { Target } from '../../../redis/target/index.ts';
-import { replayedStream } from '../../archive/replay.ts';
-import { usualNames } from '../../archive/usual-names.ts';
-import { imageOf, verifyWithAnyProgram, withAnyProgram } from '../any-program.ts';
-import { findBackup } from '../catalogue.ts';
+import { usualNames } from '../../archive/commands/usual-names.ts';
+import { replayedStream } from '../../archive/replay/index.ts';
+import { manifestOf, newId } from '../catalogue/identity.ts';
+import { findBackup } from '../catalogue/index.ts';
 import { type ContentTransform, encryptedEnding } from '../encryption/index.ts';
-import { manifestOf, newId } from '../identity.ts';
-import { type Manifest, type Shard, sealed } from '../manifest.ts';
-import { discard, jsonContent } from '../objects.ts';
-import { storeSnapshot } from '../of-snapshot.ts';
-import type { ReadableStore } from '../shard-content.ts';
+import { type Manifest, type Shard, sealed } from '../format/manifest.ts';
+import { discard, jsonContent } from '../format/objects.ts';
+import { storeSnapshot } from '../format/of-snapshot.ts';
+import type { ReadableStore } from '../format/shard-content.ts';
+import { imageOf, verifyWithAnyProgram, withAnyProgram } from '../scratch/any-program.ts';
 import { AppWrites } from './app-writes.ts';
 import type { GapFiles, GapState } from './files.ts';
 

@@ -2,7 +2,7 @@ import { closeSync, fdatasyncSync, openSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../../../common/time/wait.ts';
 import type { Position, Replica } from '../../../redis/replication/index.ts';
-import type { SpaceGuard } from '../server-disk.ts';
+import type { SpaceGuard } from '../sources/server-disk.ts';
 
 /** A server that sends nothing for so long, although it has more, isn't followed any more. */
 const stalledMs = 10_000;

@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { printable } from '../../../common/text/printable.ts';
 import { isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Ask, RedisError } from '../../../redis/index.ts';
-import type { Manifest } from '../manifest.ts';
+import type { Manifest } from '../format/manifest.ts';
+import type { ReadableStore } from '../format/shard-content.ts';
 import { extraContent } from '../restore/extras.ts';
 import { type Loss, lossIn } from '../restore/losses.ts';
-import type { ReadableStore } from '../shard-content.ts';
 import { createCommandOf, type IndexDefinition } from './create-command.ts';
 import { indexesIn } from './list.ts';
 

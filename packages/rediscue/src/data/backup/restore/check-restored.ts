@@ -6,7 +6,7 @@ import { ContentDigest, isNewerThanReader, readSnapshot } from '../../../redis/r
 import { Replica } from '../../../redis/replication/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { backupErrors } from '../errors.ts';
-import { shardContent } from '../shard-content.ts';
+import { shardContent } from '../format/shard-content.ts';
 import { openSnapshot } from '../sources/open-snapshot.ts';
 import { type SourceGroup, withoutReplicas } from '../sources/source-group.ts';
 import { comparable } from './comparable.ts';

@@ -3,7 +3,7 @@ import { copyFile, mkdir, readdir, readFile, rename, rm, stat } from 'node:fs/pr
 import { join } from 'node:path';
 import { z } from 'zod';
 import { readManifest } from '../../../redis/rdb/index.ts';
-import type { Shard } from '../manifest.ts';
+import type { Shard } from '../format/manifest.ts';
 import { keepAside, ownedLike, sameFile, syncPath } from './aside.ts';
 import { manifestOf, replaceManifest } from './log-manifest.ts';
 

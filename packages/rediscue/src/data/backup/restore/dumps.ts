@@ -1,7 +1,7 @@
 import { DumpReader, type KeyRecord } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
-import type { Manifest } from '../manifest.ts';
-import { type ReadableStore, shardContent } from '../shard-content.ts';
+import type { Manifest } from '../format/manifest.ts';
+import { type ReadableStore, shardContent } from '../format/shard-content.ts';
 import { findStrays } from './stray-keys.ts';
 
 export interface BackupToRead {

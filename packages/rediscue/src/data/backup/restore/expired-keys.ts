@@ -1,7 +1,7 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
 import { SnapshotReader } from '../../../redis/rdb/index.ts';
-import type { Manifest } from '../manifest.ts';
-import { type ReadableStore, shardContent } from '../shard-content.ts';
+import type { Manifest } from '../format/manifest.ts';
+import { type ReadableStore, shardContent } from '../format/shard-content.ts';
 
 /** If fewer keys than this have a TTL, their number isn't worth reading the whole backup. */
 const noteworthy = 1 / 10;

@@ -1,16 +1,16 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import { imageOf, verifyWithAnyProgram } from '../any-program.ts';
-import { findBackup } from '../catalogue.ts';
+import { findBackup } from '../catalogue/index.ts';
 import { createBackup } from '../create/index.ts';
 import { createDecryption, createEncryptionLike, type DecryptionKeys } from '../encryption/index.ts';
 import { backupErrors } from '../errors.ts';
 import { explainInterruption } from '../explain-interruption.ts';
 import { gapErrors } from '../gap/errors.ts';
 import type { Gap } from '../gap/gap.ts';
-import { withHint } from '../no-room.ts';
+import { imageOf, verifyWithAnyProgram } from '../scratch/any-program.ts';
 import { storeErrors } from '../stores/errors.ts';
 import type { BackupStore } from '../stores/index.ts';
+import { withHint } from '../stores/no-room.ts';
 
 interface SafetyCopyRequest {
   target: Target;

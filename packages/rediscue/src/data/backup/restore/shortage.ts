@@ -6,8 +6,8 @@ import { dataSizeIn, infoNumber, sumOfReported } from '../../../facts/servers/in
 import { parseInfo } from '../../../redis/index.ts';
 import { SnapshotReader } from '../../../redis/rdb/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
-import type { Manifest } from '../manifest.ts';
-import { type ReadableStore, shardContent } from '../shard-content.ts';
+import type { Manifest } from '../format/manifest.ts';
+import { type ReadableStore, shardContent } from '../format/shard-content.ts';
 import { askPrimaries } from '../sources/ask-primaries.ts';
 
 /** The memory that the servers of a target have for keys, once they are empty. */

@@ -2,8 +2,8 @@ import { numberText } from '../../../common/text/number-text.ts';
 import { plural } from '../../../common/text/plural.ts';
 import { slotCount, slotOf } from '../../../redis/index.ts';
 import { readSnapshot } from '../../../redis/rdb/index.ts';
-import type { Shard } from '../manifest.ts';
-import { shardContent } from '../shard-content.ts';
+import type { Shard } from '../format/manifest.ts';
+import { shardContent } from '../format/shard-content.ts';
 import type { BackupToRead } from './dumps.ts';
 import { isIn } from './stray-keys.ts';
 

@@ -1,8 +1,8 @@
 import { plural } from '../../../common/text/plural.ts';
 import { slotOf } from '../../../redis/index.ts';
 import { type KeyRecord, readSnapshot } from '../../../redis/rdb/index.ts';
-import type { Manifest, Shard } from '../manifest.ts';
-import { type ReadableStore, shardContent } from '../shard-content.ts';
+import type { Manifest, Shard } from '../format/manifest.ts';
+import { type ReadableStore, shardContent } from '../format/shard-content.ts';
 import { addKey, type NamedKeys, namesText } from './key-names.ts';
 
 /** Keys that a shard of a cluster held although it didn't own their slot. */

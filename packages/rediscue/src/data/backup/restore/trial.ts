@@ -5,9 +5,9 @@ import { isErrorOf, isUnknownCommand } from '../../../redis/errors/reply.ts';
 import { type Ask, type Command, type Connection, parseConfig, RedisError, slotOf } from '../../../redis/index.ts';
 import { DumpReader, type KeyRecord, moduleTypeOf, moduleWith, type ValueType } from '../../../redis/rdb/index.ts';
 import { backupErrors } from '../errors.ts';
-import type { Shard } from '../manifest.ts';
-import { whyOtherDump } from '../other-format.ts';
-import { provenContent } from '../shard-content.ts';
+import type { Shard } from '../format/manifest.ts';
+import { provenContent } from '../format/shard-content.ts';
+import { whyOtherDump } from '../scratch/other-format.ts';
 import type { BackupToRead } from './dumps.ts';
 import { isIn } from './stray-keys.ts';
 

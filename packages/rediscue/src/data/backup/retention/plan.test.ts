@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { dayMs } from '../../../common/time/duration.ts';
 import { defaultRetention } from '../../../config/default-retention.ts';
-import { type Contents, canReplace } from '../contents.ts';
+import { type Contents, canReplace } from '../format/contents.ts';
 import { type Candidate, planRetention, type RetentionRules } from './plan.ts';
 
 const now = new Date('2026-06-15T12:00:00Z');

@@ -1,5 +1,5 @@
 import { dayMs, isInFuture } from '../../../common/time/duration.ts';
-import { type Contents, canReplace, isMarkedDrop } from '../contents.ts';
+import { type Contents, canReplace, isMarkedDrop } from '../format/contents.ts';
 
 /** If no backup was verified for longer, something is wrong, so no old backup may be deleted. */
 const minProofDays = 7;

@@ -1,4 +1,4 @@
-import { manifestOf } from '../identity.ts';
+import { manifestOf } from '../catalogue/identity.ts';
 import type { BackupStore } from '../stores/index.ts';
 
 /**

@@ -7,9 +7,9 @@ import { type Ask, ConnectionLost, parseConfig, parseInfo, RedisError } from '..
 import type { Target } from '../../../redis/target/index.ts';
 import { isOnThisMachine } from '../../../redis/target/on-this-machine.ts';
 import { backupErrors } from '../errors.ts';
-import { diskOf, estimateSnapshot } from '../server-disk.ts';
 import { askPrimaries, type PrimaryAnswer } from './ask-primaries.ts';
 import { sourceErrors, userOf } from './errors.ts';
+import { diskOf, estimateSnapshot } from './server-disk.ts';
 import { type Candidate, groupOf, type SourceGroup } from './source-group.ts';
 
 /** Clocks differ, and servers give their start in whole seconds. */

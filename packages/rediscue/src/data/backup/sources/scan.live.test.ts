@@ -6,9 +6,9 @@ import { ContentDigest, readSnapshot } from '../../../redis/rdb/index.ts';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { contentsOf } from '../../archive/archive.fixture.ts';
 import { createBackup } from '../create/index.ts';
+import { shardContent } from '../format/shard-content.ts';
 import { countKeys } from '../restore/some-keys.ts';
 import { restoreToServer } from '../restore/to-server.ts';
-import { shardContent } from '../shard-content.ts';
 import { openStore } from '../stores/index.ts';
 
 const signal = new AbortController().signal;

@@ -14,7 +14,7 @@ import {
 } from '../../../../../../testbed/index.ts';
 import { parseTarget } from '../../../redis/target/index.ts';
 import { createBackup } from '../create/index.ts';
-import type { Manifest } from '../manifest.ts';
+import type { Manifest } from '../format/manifest.ts';
 import { extraContent } from '../restore/extras.ts';
 import { type BackupStore, openStore } from '../stores/index.ts';
 import { findSources } from './find.ts';

@@ -1,11 +1,11 @@
 import { isRediscueError } from '../../../common/errors/errors.ts';
-import { findBackup } from '../../../data/backup/catalogue.ts';
-import { existingStore } from '../../../data/backup/chosen-store.ts';
+import { findBackup } from '../../../data/backup/catalogue/index.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import { backupErrors } from '../../../data/backup/errors.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
-import { readableStore } from '../../../data/backup/readable-store.ts';
-import { type ScratchChoice, scratchOf } from '../../../data/backup/scratch.ts';
+import { readableStore } from '../../../data/backup/format/readable-store.ts';
+import { type ScratchChoice, scratchOf } from '../../../data/backup/scratch/index.ts';
+import { existingStore } from '../../../data/backup/stores/chosen-store.ts';
 import { type Check, type CheckReport, fail, judge } from '../../../redis/checks/check.ts';
 import type { RehearsalDocument } from '../../contract/documents.ts';
 import { runErrors } from '../../contract/errors.ts';

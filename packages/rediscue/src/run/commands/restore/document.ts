@@ -1,4 +1,4 @@
-import type { LastCommand } from '../../../data/archive/last-command.ts';
+import type { LastCommand } from '../../../data/archive/replay/last-command.ts';
 import type { OtherSnapshot } from '../../../data/backup/from-files/file-times.ts';
 import type { RestoredExtras } from '../../../data/backup/restore/extras.ts';
 import type { NewNode } from '../../../data/backup/restore/join-cluster.ts';

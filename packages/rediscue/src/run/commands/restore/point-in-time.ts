@@ -12,12 +12,12 @@ import {
   rebuild,
   usualNames,
 } from '../../../data/archive/restore.ts';
-import { imageOf, withProgramOrImage } from '../../../data/backup/any-program.ts';
-import { listBackups } from '../../../data/backup/catalogue.ts';
+import { listBackups } from '../../../data/backup/catalogue/index.ts';
 import { explainInterruption } from '../../../data/backup/explain-interruption.ts';
-import type { Manifest } from '../../../data/backup/manifest.ts';
-import { scratchOf } from '../../../data/backup/scratch.ts';
-import type { ReadableStore } from '../../../data/backup/shard-content.ts';
+import type { Manifest } from '../../../data/backup/format/manifest.ts';
+import type { ReadableStore } from '../../../data/backup/format/shard-content.ts';
+import { imageOf, withProgramOrImage } from '../../../data/backup/scratch/any-program.ts';
+import { scratchOf } from '../../../data/backup/scratch/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { namedConfiguration } from './configuration.ts';
 import type { PointInTimeFields } from './document.ts';

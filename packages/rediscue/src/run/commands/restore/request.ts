@@ -2,7 +2,7 @@ import type { Questions } from '../../../common/command/consent.ts';
 import type { Progress } from '../../../common/command/context.ts';
 import type { Choosing } from '../../../common/command/doubt.ts';
 import type { PointInTime } from '../../../data/archive/restore.ts';
-import type { MeantSource } from '../../../data/backup/doubts.ts';
+import type { MeantSource } from '../../../data/backup/catalogue/doubts.ts';
 import type { DecryptionKeys } from '../../../data/backup/encryption/index.ts';
 import type { DataNames } from '../../../data/backup/restore/data-folder.ts';
 import type { NewNode } from '../../../data/backup/restore/join-cluster.ts';
@@ -11,7 +11,7 @@ import type { Preview } from '../../../data/backup/restore/preview.ts';
 import type { RefusedWrites } from '../../../data/backup/restore/refused-writes.ts';
 import type { Shortage } from '../../../data/backup/restore/shortage.ts';
 import type { StrayKeys } from '../../../data/backup/restore/stray-keys.ts';
-import type { ScratchChoice } from '../../../data/backup/scratch.ts';
+import type { ScratchChoice } from '../../../data/backup/scratch/index.ts';
 import type { Verdict } from '../../harms/verdict.ts';
 import type { RestoreSource } from './source.ts';
 

@@ -1,5 +1,5 @@
 import type { Context } from '../../../common/command/context.ts';
-import { scratchOf } from '../../../data/backup/scratch.ts';
+import { scratchOf } from '../../../data/backup/scratch/index.ts';
 import type { Target } from '../../../redis/target/index.ts';
 import { performStep } from '../../engine/single-step.ts';
 import type { Verdict } from '../../harms/verdict.ts';

@@ -1,7 +1,7 @@
 import type { Context } from '../../../common/command/context.ts';
 import { errors } from '../../../common/errors/errors.ts';
-import { total } from '../../../data/backup/contents.ts';
-import { fullerDocument } from '../../../data/backup/emptied.ts';
+import { fullerDocument } from '../../../data/backup/catalogue/emptied.ts';
+import { total } from '../../../data/backup/format/contents.ts';
 import { readDefinitions } from '../../../data/backup/indexes/definitions.ts';
 import { readIndexes } from '../../../data/backup/indexes/list.ts';
 import { readCurrentData } from '../../../data/backup/restore/current-data.ts';
@@ -13,7 +13,7 @@ import { refusedWrites } from '../../../data/backup/restore/refused-writes.ts';
 import { shortageOf } from '../../../data/backup/restore/shortage.ts';
 import { shortageLines } from '../../../data/backup/restore/shortage-lines.ts';
 import { assertWritable } from '../../../data/backup/restore/to-server.ts';
-import { assertDiskTakes } from '../../../data/backup/server-disk.ts';
+import { assertDiskTakes } from '../../../data/backup/sources/server-disk.ts';
 import { mayChangeData } from '../../guard/consent.ts';
 import { refuseShortage } from '../../harms/harms.ts';
 import { type RestoredWhole, shortfallsOf } from '../../keys/restored-whole.ts';

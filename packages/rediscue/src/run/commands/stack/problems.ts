@@ -2,7 +2,7 @@ import { statfsSync } from 'node:fs';
 import type { Context } from '../../../common/command/context.ts';
 import { age, plural } from '../../../common/text/layout.ts';
 import { quoted } from '../../../common/text/quoted.ts';
-import { type NewestBackup, newestBackup } from '../../../data/backup/newest-of-stack.ts';
+import { type NewestBackup, newestBackup } from '../../../data/backup/catalogue/newest-of-stack.ts';
 import { fewDaysLeft } from '../../../stack/certificates/index.ts';
 import { stackCommand } from '../../../stack/command-text.ts';
 import type { MissingData, StackStatus } from '../../../stack/contract.ts';

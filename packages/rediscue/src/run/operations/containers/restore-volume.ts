@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 import { z } from 'zod';
+import { extractShard } from '../../../data/backup/format/shard-content.ts';
 import { DataNames, namesOf, replaceData } from '../../../data/backup/restore/data-folder.ts';
 import { draftIn } from '../../../data/backup/restore/draft.ts';
-import { extractShard } from '../../../data/backup/shard-content.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { BackupSource, dataName, keysIn } from '../../keys/backup-source.ts';
 import { openData } from '../../keys/point-in-time.ts';

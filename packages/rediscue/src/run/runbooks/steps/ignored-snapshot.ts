@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { posix } from 'node:path';
 import { inTemporaryFolder } from '../../../common/files/temporary-folder.ts';
 import { plural } from '../../../common/text/plural.ts';
-import { storeAddress } from '../../../data/backup/project-store.ts';
+import { storeAddress } from '../../../data/backup/stores/project-store.ts';
 import { serverContainer } from '../../../diagnose/judge/causes/live/containers.ts';
 import { keyCounts } from '../../../diagnose/judge/causes/live/index.ts';
 import { isSnapshotIgnored } from '../../../diagnose/judge/causes/persistence/ignored-snapshot.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { bytes } from '../../../common/text/bytes.ts';
 import { plural } from '../../../common/text/plural.ts';
 import { until } from '../../../common/time/wait.ts';
-import { diskOf } from '../../../data/backup/server-disk.ts';
+import { diskOf } from '../../../data/backup/sources/server-disk.ts';
 import { infoNumber } from '../../../facts/servers/info.ts';
 import { text, totalKeys } from '../../../redis/index.ts';
 import { runErrors } from '../../contract/errors.ts';

@@ -1,6 +1,6 @@
 import { maskArguments } from '../../../../common/secrets/index.ts';
 import { quoted } from '../../../../common/text/quoted.ts';
-import type { MeantSource } from '../../../../data/backup/doubts.ts';
+import type { MeantSource } from '../../../../data/backup/catalogue/doubts.ts';
 import type { Options } from '../../../command.ts';
 import { type RestoreCall, restoreOptions } from './options.ts';
 

@@ -1,6 +1,6 @@
 import { clean, plural } from '../../../../common/text/layout.ts';
 import { quoted } from '../../../../common/text/quoted.ts';
-import { total } from '../../../../data/backup/contents.ts';
+import { total } from '../../../../data/backup/format/contents.ts';
 import { joinLines } from '../../../../data/backup/restore/join-cluster.ts';
 import { lossLines } from '../../../../data/backup/restore/losses.ts';
 import { previewLines } from '../../../../data/backup/restore/preview.ts';

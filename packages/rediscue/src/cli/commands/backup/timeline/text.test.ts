@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { firstOfFlush, restoreWords } from '../../../../data/archive/replay/restore-words.ts';
 import type { Accident } from '../../../../data/archive/restore.ts';
-import { firstOfFlush, restoreWords } from '../../../../data/archive/restore-words.ts';
 import { newestTime } from '../../../../data/commands/backup-timeline.ts';
 import { timelineText } from './text.ts';
 

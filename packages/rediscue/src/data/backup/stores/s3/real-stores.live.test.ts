@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { can, serverBinary, smallDisk, startProxy, startServer, World } from '../../../../../../../testbed/index.ts';
 import { parseTarget } from '../../../../redis/target/index.ts';
 import { findServerProgram } from '../../../../stack/files/server-program.ts';
-import { findBackup, listBackups } from '../../catalogue.ts';
+import { findBackup, listBackups } from '../../catalogue/index.ts';
 import { createBackup } from '../../create/index.ts';
 import { verifyBackup } from '../../verify.ts';
 import { openStore } from '../index.ts';

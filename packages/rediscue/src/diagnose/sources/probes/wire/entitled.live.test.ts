@@ -48,7 +48,7 @@ test('nothing else logs in: except for our own stack, and a run that checks the 
   const senders = files.filter((file) => /[[(]'(AUTH|HELLO)',/.test(readFileSync(new URL(file, sources), 'utf8')));
   expect(senders.toSorted()).toEqual([
     // A random password of its own, to the scratch server that it has started.
-    'data/backup/container-server.ts',
+    'data/backup/scratch/container-server.ts',
     // Its HELLO has only the connection's name.
     'diagnose/sources/probes/open-directly.ts',
     'diagnose/sources/probes/wire/auth.ts',
