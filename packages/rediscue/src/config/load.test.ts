@@ -20,3 +20,8 @@ test('rediscue.yml counts where there is no rediscue.yaml', async () => {
     settings: { targets: { long: 'redis://h' } },
   });
 });
+
+test('UTF-16 without a byte order mark is refused for its zero bytes', async () => {
+  writeFileSync(join(folder, 'rediscue.yaml'), 'targets: { shop: redis://h }\n', 'utf16le');
+  await expect(loadConfig(folder)).rejects.toThrow('it has zero bytes, so save it as UTF-8');
+});

@@ -27,7 +27,7 @@ export async function loadConfig(project: string): Promise<Config | null> {
 export async function configFile(project: string): Promise<{ file: string; text: string } | null> {
   for (const file of configNames)
     try {
-      const { text } = decodeText(await readFile(join(project, file)));
+      const text = decodeText(await readFile(join(project, file)));
       rememberSecretsIn(text);
       return { file, text };
     } catch (error) {

@@ -127,13 +127,13 @@ function parsed(text: string, file: string): { document: Document.Parsed; lines:
       cause === undefined ? undefined : { cause },
     );
   if (text.length > maxLength) throw refuse('it is larger than 1 MiB');
-  const plain = text.replace(/^\uFEFF/, '');
+  if (text.includes('\0')) throw refuse('it has zero bytes, so save it as UTF-8');
   // Nesting is bounded before it is parsed: the parser takes a turn of the stack for each level.
-  if (nesting(plain) > maxDepth) throw refuse('it nests too deeply');
+  if (nesting(text) > maxDepth) throw refuse('it nests too deeply');
   let document: Document.Parsed;
   try {
     document = withoutEnvironment(() =>
-      parseDocument(plain, {
+      parseDocument(text, {
         lineCounter: lines,
         schema: 'core',
         merge: true,

@@ -13,5 +13,5 @@ export function readSecretFile(path: string, folder: string): string {
   const found = statSync(file);
   if (!found.isFile() || found.size > maxBytes)
     throw Object.assign(new Error('no file for a secret'), { code: 'no regular file of at most 64 KiB' });
-  return decodeText(readFileSync(file)).text.replace(/\r?\n$/, '');
+  return decodeText(readFileSync(file)).replace(/\r?\n$/, '');
 }

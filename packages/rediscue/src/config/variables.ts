@@ -18,7 +18,7 @@ export function variablesOf(folder: string, environment: Variables): Variables {
 /** None if the file can't be read. */
 export function variablesIn(file: string): Variables {
   try {
-    return parseEnv(decodeText(readFileSync(file)).text) as Variables;
+    return parseEnv(decodeText(readFileSync(file))) as Variables;
   } catch {
     return {};
   }

@@ -3,6 +3,7 @@ import { stat } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import type { Context } from '../common/command/context.ts';
 import { errors } from '../common/errors/errors.ts';
+import { decodeText } from '../common/files/text-file.ts';
 import { withSlashes } from '../common/os/windows.ts';
 import { loadConfig } from '../config/load.ts';
 import type { Facts } from '../facts/index.ts';
@@ -119,7 +120,7 @@ async function placeOf(
 
 function textOf(path: string): string | null {
   try {
-    return readFileSync(path, 'utf8');
+    return decodeText(readFileSync(path));
   } catch {
     return null;
   }

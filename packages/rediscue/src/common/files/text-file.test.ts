@@ -1,37 +1,13 @@
-import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { decodeText, withoutMark } from './text-file.ts';
+import { decodeText } from './text-file.ts';
 
 const text = 'REDIS_PASSWORD=f\u00fcr\r\n';
-test.each([
-  ['UTF-8', Buffer.from(text), { text, encoding: 'utf-8', hasMark: false }],
-  ['UTF-8 with a mark', Buffer.from(`\uFEFF${text}`), { text, encoding: 'utf-8', hasMark: true }],
-  ['UTF-16LE', Buffer.from(`\uFEFF${text}`, 'utf16le'), { text, encoding: 'utf-16le', hasMark: true }],
-  ['UTF-16BE', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(), { text, encoding: 'utf-16be', hasMark: true }],
-  [
-    'an encoding that no mark tells',
-    Buffer.from(text, 'latin1'),
-    { text: text.replace('\u00fc', '\uFFFD'), encoding: null, hasMark: false },
-  ],
-  ['nothing', Buffer.alloc(0), { text: '', encoding: 'utf-8', hasMark: false }],
-])('%s', (_, bytes, decoded) => expect(decodeText(bytes)).toEqual(decoded));
 
 test.each([
-  ['UTF-8', Buffer.from(text)],
-  ['UTF-8 with a mark', Buffer.from(`\uFEFF${text}`)],
-  ['UTF-16LE', Buffer.from(`\uFEFF${text}`, 'utf16le')],
-  ['UTF-16BE', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
-])('%s in pieces of any length is the same text', async (_, bytes) => {
-  for (const length of [1, 2, 3, 5, 1000]) {
-    const pieces = Array.from({ length: Math.ceil(bytes.length / length) }, (_each, index) =>
-      bytes.subarray(index * length, (index + 1) * length),
-    );
-    const read = await Readable.from(withoutMark(Readable.from(pieces))).toArray();
-    expect(Buffer.concat(read).toString()).toBe(text);
-  }
-});
-
-test('what is not text, or very short, is left as it is', async () => {
-  for (const bytes of [Buffer.from([0x2a, 0xff, 0xfe, 0x00]), Buffer.from('a'), Buffer.alloc(0)])
-    expect(Buffer.concat(await Readable.from(withoutMark(Readable.from([bytes]))).toArray())).toEqual(bytes);
-});
+  ['UTF-8', Buffer.from(text), text],
+  ['UTF-8 with a mark', Buffer.from(`\uFEFF${text}`), text],
+  ['UTF-16LE', Buffer.from(`\uFEFF${text}`, 'utf16le'), text],
+  ['UTF-16BE', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(), text],
+  ['an encoding without a mark', Buffer.from(text, 'latin1'), text.replace('\u00fc', '\uFFFD')],
+  ['nothing', Buffer.alloc(0), ''],
+])('%s', (_, bytes, decoded) => expect(decodeText(bytes)).toBe(decoded));

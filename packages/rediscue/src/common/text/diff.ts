@@ -29,7 +29,7 @@ export function unifiedDiff({ file, before, after }: Compared): string {
   return `--- a/${file}\n+++ b/${file}\n${parts.join('\n')}\n`;
 }
 
-const textOf = (content: string | Buffer): string => (typeof content === 'string' ? content : decodeText(content).text);
+const textOf = (content: string | Buffer): string => (typeof content === 'string' ? content : decodeText(content));
 
 /** The diff is shown on a screen: values of an env file are in it only where they change, and secrets never. */
 function shown(file: string, line: string): string {

@@ -26,7 +26,7 @@ export async function readFacts(file: string): Promise<Facts> {
 
 async function read(file: string): Promise<string> {
   try {
-    return decodeText(await (file === '-' ? buffer(process.stdin) : readFile(file))).text;
+    return decodeText(await (file === '-' ? buffer(process.stdin) : readFile(file)));
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw errors.factsUnreadable({ file, why: reason(error) }, { cause: error });

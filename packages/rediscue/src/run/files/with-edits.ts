@@ -20,7 +20,7 @@ export function withEdits(files: Files, edits: readonly Edit[]): Files {
     ...files,
     text: (path) => {
       const bytes = changed.get(posix.normalize(path));
-      return bytes === undefined ? files.text(path) : decodeText(bytes).text;
+      return bytes === undefined ? files.text(path) : decodeText(bytes);
     },
     bytes: (path) => changed.get(posix.normalize(path)) ?? files.bytes(path),
   };

@@ -37,4 +37,4 @@ function shownEdits({ before, edits }: FileChange): FileEdits['edits'] {
 }
 
 const lineOf = (content: Buffer, line: number): string =>
-  hideSecrets(maskLines(decodeText(content).text)[line - 1] ?? '').trim();
+  hideSecrets(maskLines(decodeText(content))[line - 1] ?? '').trim();

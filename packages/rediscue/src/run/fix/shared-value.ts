@@ -10,7 +10,7 @@ const ofRedis = /redis|valkey|sentinel/i;
  */
 export function sharedValue(edit: Edit, read: (file: string) => Buffer | null, compose: ComposeModel): string | null {
   if (!('find' in edit)) return null;
-  const linesOf = (file: string) => decodeText(read(file) ?? Buffer.alloc(0)).text.split('\n');
+  const linesOf = (file: string) => decodeText(read(file) ?? Buffer.alloc(0)).split('\n');
   const line = linesOf(edit.file)[edit.line - 1] ?? '';
   const shared = definedIn(edit.file, line.slice(0, Math.max(0, line.indexOf(edit.find))));
   if (shared === null || ofRedis.test(line.slice(shared.at).replace(/\s#.*/, ''))) return null;

@@ -121,8 +121,7 @@ export function stackFileSteps(settings: readonly { name: string; value: string 
   return { operations: edits.length === 0 ? [] : [edit(file, edits, project)], byHand };
 }
 
-const textOf = (file: string, project: string): string =>
-  decodeText(bytesOf(join(project, file)) ?? Buffer.alloc(0)).text;
+const textOf = (file: string, project: string): string => decodeText(bytesOf(join(project, file)) ?? Buffer.alloc(0));
 
 /** A setting inside a file of another kind, such as a ConfigMap or an env file. */
 function embeddedEdit(text: string, line: number, name: string, value: string): LineEdits | null {

@@ -11,7 +11,7 @@ type LineEdit = FileEdits['edits'][number];
  * which is moved. Null if the file is written in a way that needs a person.
  */
 export function volumeEdits(bytes: Buffer, service: string, folder: string, stray: string | null): LineEdit[] | null {
-  const { text } = decodeText(bytes);
+  const text = decodeText(bytes);
   const lineCounter = new LineCounter();
   const document = parseDocument(text, { lineCounter, merge: true });
   const lineOf = (node: unknown): number => lineCounter.linePos((node as Node | undefined)?.range?.[0] ?? 0).line;
@@ -72,7 +72,7 @@ export function volumeEdits(bytes: Buffer, service: string, folder: string, stra
 
 /** The volume that `volumeEdits` adds. */
 export function newVolumeName(bytes: Buffer, service: string): string {
-  const { volumes } = plain(parseDocument(decodeText(bytes).text, { merge: true }));
+  const { volumes } = plain(parseDocument(decodeText(bytes), { merge: true }));
   let name = `${service}-data`;
   for (let number = 2; name in (volumes ?? {}); number += 1) name = `${service}-data-${number}`;
   return name;
@@ -84,7 +84,7 @@ function meaningAfter(bytes: Buffer, edits: readonly LineEdit[]): unknown {
     (now, edit) => (typeof now === 'string' ? now : edited(now, { file: 'compose.yaml', ...edit })),
     bytes,
   );
-  const document = typeof after === 'string' ? null : parseDocument(decodeText(after).text, { merge: true });
+  const document = typeof after === 'string' ? null : parseDocument(decodeText(after), { merge: true });
   return document?.errors.length === 0 ? plain(document) : null;
 }
 

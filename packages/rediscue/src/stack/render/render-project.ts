@@ -127,7 +127,7 @@ async function readValues(folder: string, file: string): Promise<ConvertedValues
       { cause: error },
     );
   });
-  return stackFromValues(file, decodeText(content).text);
+  return stackFromValues(file, decodeText(content));
 }
 
 /** What a person has described wins, setting by setting. */

@@ -5,7 +5,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Context, Progress } from '../../common/command/context.ts';
 import { errors } from '../../common/errors/errors.ts';
 import { isSystemError, reason } from '../../common/errors/system-error.ts';
-import { decodeText, unitsOf } from '../../common/files/text-file.ts';
+import { splitIntoUnits } from '../../common/files/editable-text.ts';
 import { writeWhole } from '../../common/files/whole-file.ts';
 import { printable } from '../../common/text/printable.ts';
 import { configName, loadConfig } from '../../config/load.ts';
@@ -99,7 +99,7 @@ function freePath(project: string, service: string): string {
 
 /** The file keeps its encoding. */
 function contentWith(bytes: Buffer, entry: Record<string, unknown>): Buffer | null {
-  const { units, encode, toBytes } = unitsOf(bytes, decodeText(bytes).encoding);
+  const { units, encode, toBytes } = splitIntoUnits(bytes);
   const [mark = ''] = /^(\uFEFF|\xEF\xBB\xBF)?/.exec(units) ?? [];
   const encoded = encode(JSON.stringify(entry));
   const changed = encoded === null ? null : withChannel(units.slice(mark.length), JSON.parse(encoded));

@@ -57,5 +57,5 @@ async function askForUrl(world: World): Promise<string> {
     bytes = Buffer.concat([bytes, chunk]);
     if (bytes.length > maxUrlBytes) throw watchErrors.channelUrl({ why: 'it is longer than 8 KiB' });
   }
-  return decodeText(bytes).text;
+  return decodeText(bytes);
 }

@@ -45,7 +45,7 @@ export function keyFileName(file: string): string {
 async function read(file: string): Promise<string> {
   const name = keyFileName(file);
   try {
-    return decodeText(await readFile(name)).text;
+    return decodeText(await readFile(name));
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw encryptionErrors.keyFileUnusable({ file, why: reason(error) }, { cause: error });

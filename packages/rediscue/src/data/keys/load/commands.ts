@@ -1,4 +1,4 @@
-import { withoutMark } from '../../../common/files/text-file.ts';
+import { convertToUtf8 } from '../../../common/files/text-stream.ts';
 import { type Command, ProtocolError, type Reply, RespDecoder, splitWords } from '../../../redis/index.ts';
 
 /** One command of a file, or an error in its place. */
@@ -27,7 +27,7 @@ const beforeGap = /(^|\r)\n(?=[#\r\n])/g;
 export async function* readCommands(content: AsyncIterable<Buffer>): AsyncGenerator<FileCommand[]> {
   let reader: ProtocolReader | LineReader | null = null;
   // Editors put a mark before the first command, and PowerShell writes UTF-16.
-  for await (const chunk of withoutMark(content)) {
+  for await (const chunk of convertToUtf8(content)) {
     if (chunk.length === 0) continue;
     reader ??= /^(#TS:\d+\r\n|[\r\n]*)\*/.test(chunk.toString('latin1', 0, 32))
       ? new ProtocolReader()

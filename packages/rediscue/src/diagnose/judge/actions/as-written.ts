@@ -13,7 +13,7 @@ export function asWritten(edit: Edit, bytes: Buffer | null): Edit {
   if (!('find' in edit) || bytes === null) return edit;
   const [from, to] = [parseAddress(edit.find), parseAddress(edit.replace)];
   if (from === null || to === null) return edit;
-  const line = decodeText(bytes).text.split('\n')[edit.line - 1] ?? '';
+  const line = decodeText(bytes).split('\n')[edit.line - 1] ?? '';
   const [, lead = '//', written] = inUrl.exec(line) ?? [];
   if (written === undefined || line.includes(edit.find)) return edit;
   if (written === from.host && from.port === 6379)

@@ -1,13 +1,13 @@
-import { decodeText, unitsOf } from '../../../common/files/text-file.ts';
+import { splitIntoUnits } from '../../../common/files/editable-text.ts';
+import { getBOMEncoding } from '../../../common/files/text-file.ts';
 import { passwordInAddress } from '../../../common/secrets/password-in-address.ts';
 import type { Edit } from './action.ts';
 
 /** The bytes of a file with one line changed, and all others as they were; otherwise a clause that says why not. */
 export function edited(bytes: Buffer, edit: Edit): Buffer | string {
-  const { encoding } = decodeText(bytes);
-  if (encoding?.startsWith('utf-16') && bytes.length % 2 !== 0)
+  if (getBOMEncoding(bytes)?.startsWith('utf-16') && bytes.length % 2 !== 0)
     return `${edit.file} is not valid UTF-16. Save it as UTF-8`;
-  const { units, encode, toBytes } = unitsOf(bytes, encoding);
+  const { units, encode, toBytes } = splitIntoUnits(bytes);
   // YAML counts them as line ends, so its line numbers are not those below.
   if (/\.ya?ml$/.test(edit.file) && /\r(?!\n)/.test(units))
     return `${edit.file} has lines that end in CR alone. Save it with LF or CRLF`;

@@ -44,7 +44,7 @@ function matchKeys(written: ReadonlySet<string>, present: readonly Finding[]): R
 
 async function documentIn(file: string): Promise<{ schema: 1 | 2; findings: readonly unknown[] }> {
   try {
-    const document: unknown = JSON.parse(decodeText(await readFile(file)).text);
+    const document: unknown = JSON.parse(decodeText(await readFile(file)));
     const { schema, findings } = (document ?? {}) as { schema?: unknown; findings?: unknown };
     if ((schema !== 1 && schema !== 2) || !Array.isArray(findings))
       throw new SyntaxError('it has no `"schema"` of 1 or 2 with `findings`');

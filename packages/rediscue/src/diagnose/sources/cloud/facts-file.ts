@@ -38,7 +38,7 @@ type JoinAnswers = (answers: readonly Answer[]) => CloudFact;
 async function read(file: string, name: string, folder: string): Promise<string> {
   let content: string;
   try {
-    content = decodeText(await (file === '-' ? buffer(process.stdin) : readFile(resolve(folder, file)))).text;
+    content = decodeText(await (file === '-' ? buffer(process.stdin) : readFile(resolve(folder, file))));
   } catch (error) {
     if (!isSystemError(error)) throw error;
     throw errors.cloudFactsUnreadable({ file: name, why: reason(error) }, { cause: error });

@@ -21,7 +21,7 @@ export function filesOf(
     paths,
     text: (path) => {
       const saved = bytes(path);
-      return saved && decodeText(saved).text;
+      return saved && decodeText(saved);
     },
     bytes,
     kind: (path) => {

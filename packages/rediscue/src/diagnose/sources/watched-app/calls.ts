@@ -1,6 +1,6 @@
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { bytesOf } from '../../../common/files/bytes-of.ts';
+import { decodeText } from '../../../common/files/text-file.ts';
 import { callsOf, literalOf } from '../files/shell/index.ts';
 import { scriptsIn } from '../files/start-command.ts';
 import { recipeLines } from './makefile.ts';
@@ -111,7 +111,7 @@ export const optionValues = (words: readonly string[], names: RegExp): string[] 
 export function smallText(path: string): string | null {
   try {
     const found = statSync(path);
-    return found.isFile() && found.size <= maxTextBytes ? (bytesOf(path)?.toString() ?? null) : null;
+    return found.isFile() && found.size <= maxTextBytes ? decodeText(readFileSync(path)) : null;
   } catch {
     return null;
   }

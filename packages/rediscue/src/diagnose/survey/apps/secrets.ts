@@ -18,7 +18,7 @@ const pathsIn = (folder: string): string[] => (namesIn(folder) ?? []).map((name)
 const textsOf = (files: readonly string[]): string[] =>
   files
     .filter((file) => ifThere(() => [statSync(file)]).some((status) => status.isFile() && status.size <= maxBytes))
-    .map((file) => decodeText(bytesOf(file) ?? Buffer.alloc(0)).text);
+    .map((file) => decodeText(bytesOf(file) ?? Buffer.alloc(0)));
 
 /** The variables that an app may load by itself, as `NAME=value`. No system shows those. */
 export const envFileLines = (folder: string | null, readings: readonly EnvSyntax[] = [usual]): string[] =>

@@ -67,7 +67,7 @@ function textOutside(path: string): string | null {
   try {
     const stats = statSync(path);
     if (!stats.isFile() || stats.size > maxFileBytes) return null;
-    const { text } = decodeText(readFileSync(path));
+    const text = decodeText(readFileSync(path));
     rememberSecretsIn(text);
     return text;
   } catch {

@@ -1,4 +1,4 @@
-import { withoutMark } from '../../../common/files/text-file.ts';
+import { convertToUtf8 } from '../../../common/files/text-stream.ts';
 import { masker } from '../../../common/secrets/mask-log.ts';
 import { cutEnd } from '../../../common/text/cut.ts';
 import type { LogKind } from '../../../facts/hosting/log-kinds.ts';
@@ -447,7 +447,7 @@ export async function readErrorStream(bytes: AsyncIterable<Buffer>, options?: Re
   const reader = new ErrorReader(options);
   const decoder = new TextDecoder();
   let cutLines = 0;
-  const pieces = cutLongLines(withoutMark(bytes), () => {
+  const pieces = cutLongLines(convertToUtf8(bytes), () => {
     cutLines += 1;
   });
   for await (const piece of pieces) reader.write(decoder.decode(piece, { stream: true }));

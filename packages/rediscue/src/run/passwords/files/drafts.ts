@@ -52,7 +52,7 @@ export async function readDrafts(drafts: readonly Draft[], folder: string): Prom
   const { envFileLayers, filesAsStarted, projectModel, readersFor } = await projectPart();
   const saved = await filesAsStarted(folder);
   const contents = new Map(drafts.map(({ file, lines }) => [file, Buffer.from(lines.join('\n'), 'latin1')]));
-  const texts = new Map([...contents].map(([file, content]) => [file, decodeText(content).text]));
+  const texts = new Map([...contents].map(([file, content]) => [file, decodeText(content)]));
   const files = {
     ...saved,
     // Cached settings would hide the drafts. They are renewed after the change.

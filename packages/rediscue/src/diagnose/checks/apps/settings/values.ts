@@ -36,8 +36,7 @@ const settingsPath = /^[^\s:]+\.(?:ya?ml|json|toml|ini|conf|cfg|cnf|properties|x
 const ofSystem =
   /^\/(?:$|proc|sys|dev|(?:var\/)?run|etc(?:$|\/(?:localtime|timezone|ssl|passwd|hosts)))|\.(?:log|pem|crt|key)$/;
 
-export const textOf = (path: string): string =>
-  isSmallFile(path) ? decodeText(bytesOf(path) ?? Buffer.alloc(0)).text : '';
+export const textOf = (path: string): string => (isSmallFile(path) ? decodeText(bytesOf(path) ?? Buffer.alloc(0)) : '');
 
 /** As reports name it: from the project's folder, if it is in there. */
 export function shownPath(path: string, root: string): string {

@@ -15,8 +15,8 @@ describe('documents', () => {
   it.each([
     ['lines of JSON', json(memorystore(), replicationGroup())],
     [
-      'one behind the other, indented, with Windows line ends and a byte order mark',
-      `\uFEFF${JSON.stringify(memorystore(), null, 2)}${JSON.stringify(replicationGroup(), null, 2)}`.replaceAll(
+      'one behind the other, indented, with Windows line ends',
+      `${JSON.stringify(memorystore(), null, 2)}${JSON.stringify(replicationGroup(), null, 2)}`.replaceAll(
         '\n',
         '\r\n',
       ),

@@ -15,27 +15,26 @@ export class NotUnderstood extends Error {
  * Documents one behind the other, on lines of their own or not, with lines of text between them. Throws NotUnderstood.
  */
 export function piecesOf(content: string): Piece[] {
-  const whole = content.replace(/^\uFEFF/, '');
   const pieces: Piece[] = [];
   let line = 1;
   let from = 0;
-  while (from < whole.length) {
-    const sign = whole[from] as string;
+  while (from < content.length) {
+    const sign = content[from] as string;
     if (sign === '\n') {
       line += 1;
       from += 1;
     } else if (/[\s,]/.test(sign)) from += 1;
     else if (sign === '{' || sign === '[') {
-      const to = endOf(whole, from);
+      const to = endOf(content, from);
       if (to === null) throw new NotUnderstood(line, 'the JSON that begins here has no end');
-      const part = whole.slice(from, to);
+      const part = content.slice(from, to);
       pieces.push({ line, value: parsed(part, line) });
       line += linesIn(part);
       from = to;
     } else {
-      const end = whole.indexOf('\n', from);
-      const to = end === -1 ? whole.length : end;
-      const said = whole.slice(from, to).trim();
+      const end = content.indexOf('\n', from);
+      const to = end === -1 ? content.length : end;
+      const said = content.slice(from, to).trim();
       const before = pieces.at(-1);
       // A message may go on over several lines.
       if (before !== undefined && 'text' in before && before.line + linesIn(before.text) + 1 === line)

@@ -55,8 +55,7 @@ const skip = (pattern: RegExp, text: string, at: number): number => {
  * value only after a space, backticks are no quotes, double quotes know C's escapes. `raw`: `format: raw`, where
  * nothing is special.
  */
-export function parseEnvFile(file: string, content: string, raw = false): EnvFile {
-  const text = content.replace(/^\uFEFF/, '');
+export function parseEnvFile(file: string, text: string, raw = false): EnvFile {
   const found: EnvFile = { file, assignments: [], problems: [], depends: false };
   let at = 0;
   let line = 1;

@@ -27,7 +27,7 @@ const heredoc = /(?:^|[^<])<<(-?)(?:"([^"\s]+)"|'([^'\s]+)'|([A-Za-z0-9_][\w.]*)
  * directive.
  */
 export function linesOf(text: string): DockerfileLines {
-  const lines = text.replace(/^\uFEFF/, '').split(/\r?\n/);
+  const lines = text.split(/\r?\n/);
   const found: DockerfileLines = { instructions: [], escapeSign: '\\', problems: [] };
   let at = directives(lines, found);
   while (at < lines.length) {

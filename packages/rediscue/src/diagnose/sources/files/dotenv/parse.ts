@@ -31,7 +31,7 @@ export interface Scan {
 export function scanDotenv(text: string, syntax: EnvSyntax = usual): Scan {
   const found: Assignment[] = [];
   const others: Scan['others'] = [];
-  let rest = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  let rest = text.replace(/\r\n?/g, '\n');
   let line = 1;
   while (rest !== '') {
     const whole = rest.slice(0, endOf(rest));

@@ -1,5 +1,5 @@
 import { join } from 'node:path/posix';
-import { decodeText } from '../../../../common/files/text-file.ts';
+import { getBOMEncoding } from '../../../../common/files/text-file.ts';
 import { placeholderIn } from '../../../../common/secrets/placeholder.ts';
 import { isForeign } from '../path-kinds.ts';
 import type { EnvProgram, Files, FolderVariables, Reader, ReadingProblem, Variable } from '../reading.ts';
@@ -60,7 +60,7 @@ function markProblems(
     mark === 'refused' ||
     (mark === 'first-line-lost' && first?.line === 1 && ofRedis.test(`${first.name} ${first.value}`));
   const bytes = isHurt ? files.bytes(file) : null;
-  if (!bytes || !decodeText(bytes).hasMark) return [];
+  if (!bytes || getBOMEncoding(bytes) === null) return [];
   return [
     {
       place: { file, line: 1 },

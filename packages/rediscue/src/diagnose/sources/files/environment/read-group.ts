@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { decodeText } from '../../../../common/files/text-file.ts';
+import { getBOMEncoding } from '../../../../common/files/text-file.ts';
 import type { Address } from '../../../../common/network/address.ts';
 import { rememberUnlessPath } from '../../../../common/secrets/known-secrets.ts';
 import {
@@ -183,7 +183,7 @@ export function passwordOf({ value, source, environment }: Reader, problems: Pro
     const bytes = readFileSync(file);
     // Applications read it as UTF-8, and send a mark with the password.
     const password = bytes.toString('utf8').replace(/\r?\n$/, '');
-    if (decodeText(bytes).hasMark)
+    if (getBOMEncoding(bytes) !== null)
       problems.push(
         problem('altered-value', 'password', `it also gets the byte-order mark at the beginning of ${file}`, {
           corrected: 'as UTF-8 without a byte-order mark',

@@ -32,7 +32,7 @@ export function majorsIn(libraries: readonly CodeLibrary[]): (name: string, file
 
 /** Reads the libraries of one `package.json`. */
 export function librariesIn(file: string, files: Files, problems: ReadingProblem[]): CodeLibrary[] {
-  const text = files.text(file)?.replace(/^\uFEFF/, '') ?? null;
+  const text = files.text(file);
   if (text === null || text.length > 400_000 || !/redis|valkey|bull|redlock|kue|bee-queue|resque|keyv|rsmq/i.test(text))
     return [];
   const lines = linesOf(file, text);

@@ -14,23 +14,22 @@ export interface Chunk {
 /** Splits a stream into its documents. By the rules of YAML, `---` at the beginning of any line ends a document. */
 export function chunksOf(text: string): Chunk[] {
   const chunks: Chunk[] = [];
-  const whole = text.replace(/^\uFEFF/, '');
   let start = 0;
   let startLine = 1;
   let line = 1;
-  for (let from = 0; from < whole.length;) {
-    const end = whole.indexOf('\n', from);
-    const next = end === -1 ? whole.length : end + 1;
-    if (/^(---|\.\.\.)(?=\s|$)/.test(whole.slice(from, from + 4))) {
-      chunks.push({ text: whole.slice(start, from), line: startLine });
-      const isEnd = whole[from] === '.';
+  for (let from = 0; from < text.length;) {
+    const end = text.indexOf('\n', from);
+    const next = end === -1 ? text.length : end + 1;
+    if (/^(---|\.\.\.)(?=\s|$)/.test(text.slice(from, from + 4))) {
+      chunks.push({ text: text.slice(start, from), line: startLine });
+      const isEnd = text[from] === '.';
       start = isEnd ? next : from;
       startLine = isEnd ? line + 1 : line;
     }
     line += 1;
     from = next;
   }
-  chunks.push({ text: whole.slice(start), line: startLine });
+  chunks.push({ text: text.slice(start), line: startLine });
   return chunks.filter((chunk) => chunk.text.trim() !== '');
 }
 

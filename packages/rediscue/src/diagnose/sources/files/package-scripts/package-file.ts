@@ -25,9 +25,9 @@ export interface PackageFile {
 
 /** Reads the scripts of a `package.json`; null when there is none or it is no JSON. */
 export function readPackage(file: string, files: Files, problems: ReadingProblem[] = []): PackageFile | null {
-  const text = files.kind(file) === 'file' ? files.text(file)?.replace(/^\uFEFF/, '') : undefined;
+  const text = files.kind(file) === 'file' ? files.text(file) : null;
   // A template's text is no JSON, and nothing that runs reads it.
-  if (text === undefined || /\{\{|<%/.test(text.slice(0, 2000))) return null;
+  if (text === null || /\{\{|<%/.test(text.slice(0, 2000))) return null;
   const lines = linesOf(file, text);
   const errors: ParseError[] = [];
   const root = treeOf(text, errors);

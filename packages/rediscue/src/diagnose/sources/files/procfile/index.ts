@@ -39,10 +39,7 @@ function programsOf(file: string, files: Files, problems: ReadingProblem[]): Pro
   };
   const found = new Map<string, Program>();
   let refused = 0;
-  for (const [index, raw] of text
-    .replace(/^\uFEFF/, '')
-    .split(/\r\n?|\n/)
-    .entries()) {
+  for (const [index, raw] of text.split(/\r\n?|\n/).entries()) {
     const line = index + 1;
     const [, head, name = '', command = ''] = /^(([A-Za-z0-9_-]+)[ \t]*:[ \t]*)(\S.*)$/.exec(raw.trimEnd()) ?? [];
     if (head === undefined) {

@@ -62,6 +62,15 @@ describe('the files of a project', () => {
     }
   });
 
+  test('are left out by name if zero bytes hide what they say about Redis', () => {
+    writeFileSync(join(folder, '.env'), 'REDIS_URL=redis://cache\n', 'utf16le');
+    writeFileSync(join(folder, 'other.env'), 'PORT=3000\n', 'utf16le');
+    put('keys.js', "redis.get('a\0b');");
+    const files = filesIn(folder);
+    for (const path of files.paths) files.text(path);
+    expect(files.leftOut).toEqual([{ what: '.env', why: 'it has zero bytes between its letters. Save it as UTF-8' }]);
+  });
+
   test('include links to files of the project, and no other links', () => {
     put('config/shop.txt', 'REDIS_HOST=h');
     symlinkSync('config/shop.txt', join(folder, '.env'));

@@ -71,7 +71,7 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
   };
   const isIgnored = (path: string): boolean => {
     const ignored = bytesOf(join(root, '.gitignore'), root);
-    return ignored instanceof Buffer && isIgnoredBy(decodeText(ignored).text, path) === true;
+    return ignored instanceof Buffer && isIgnoredBy(decodeText(ignored), path) === true;
   };
   // Files near the top matter most: they are read first, and a limit leaves out the deepest ones.
   let level = [''];
@@ -147,7 +147,12 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
       }
       const bytes = bytesOf(join(root, at), root, maxFileBytes, plain.has(at));
       if (bytes !== null && 'why' in bytes) leave(at, bytes.why);
-      const read = bytes instanceof Buffer ? decodeText(bytes).text : null;
+      const read = bytes instanceof Buffer ? decodeText(bytes) : null;
+      if (read !== null && hidesRedis(read)) {
+        leave(at, 'it has zero bytes between its letters. Save it as UTF-8');
+        texts.set(at, null);
+        return null;
+      }
       texts.set(at, read);
       if (read !== null) rememberSecretsIn(read);
       return read;
@@ -161,7 +166,7 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
       const at = withSlashes(normalize(path));
       const bytes = isInside(at) ? bytesOf(join(root, at), root, maxSearchedBytes) : null;
       if (bytes !== null && 'why' in bytes) leave(at, bytes.why);
-      return bytes instanceof Buffer ? decodeText(bytes).text : null;
+      return bytes instanceof Buffer ? decodeText(bytes) : null;
     },
     kind: (path) => {
       try {
@@ -236,6 +241,10 @@ function linkedFile(link: string): string | null {
   }
 }
 
+/** No reader finds Redis in such a text, as in UTF-16 without a byte order mark. Other binary files don't matter. */
+const hidesRedis = (text: string): boolean =>
+  text.includes('\0') && !/redis|valkey/i.test(text) && /redis|valkey/i.test(text.replaceAll('\0', ''));
+
 /** Null where there is none. A link to the outside of the project is not followed. */
 function bytesOf(
   path: string,
@@ -249,7 +258,7 @@ function bytesOf(
     const found = statSync(real);
     if (!found.isFile()) return null;
     if (found.size <= maxBytes) return readFileSync(real);
-    const search = () => (found.size <= maxSearchedBytes ? decodeText(readFileSync(real)).text : null);
+    const search = () => (found.size <= maxSearchedBytes ? decodeText(readFileSync(real)) : null);
     if (maxBytes === maxFileBytes && !mayMatter(withSlashes(relative(root, path)), search)) return null;
     return { why: `it is larger than ${maxBytes / 2 ** 20} MiB, and such files are not read` };
   } catch (error) {

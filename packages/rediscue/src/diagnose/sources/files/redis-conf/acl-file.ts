@@ -25,7 +25,7 @@ export async function readAclFile(file: string): Promise<AclFile> {
     if (!info.isFile()) return { unreadable: 'it is no file' };
     if (info.size > maxFileBytes) return { unreadable: 'it is too large for an ACL file' };
     const bytes = await readFile(file);
-    rememberSecretsIn(decodeText(bytes).text);
+    rememberSecretsIn(decodeText(bytes));
     return { unreadable: null, problems: parseAclFile(file, bytes) };
   } catch (error) {
     return { unreadable: (error as NodeJS.ErrnoException).code ?? 'unknown error' };
@@ -34,7 +34,7 @@ export async function readAclFile(file: string): Promise<AclFile> {
 
 /** The lines that a server refuses. It accepts only `user NAME rules…`, not even a comment (since 6.0). */
 export function parseAclFile(file: string, content: Buffer): RefusedLine[] {
-  const { text } = decodeText(content);
+  const text = decodeText(content);
   const names = new Set<string>();
   const mark = refusedMark(content);
   const problems: RefusedLine[] = mark === null ? [] : [{ place: { file, line: 1 }, reason: mark }];

@@ -28,7 +28,7 @@ export function rulesInConf(conf: RedisConf, username: string): UserRules | null
 
 /** The same of an ACL file. Null also when it cannot be read. */
 export const rulesInAclFile = async (file: string, username: string): Promise<UserRules | null> =>
-  rulesInAcl({ file, text: decodeText(await readFile(file).catch(() => Buffer.alloc(0))).text }, username);
+  rulesInAcl({ file, text: decodeText(await readFile(file).catch(() => Buffer.alloc(0))) }, username);
 
 export function rulesInAcl({ file, text }: { file: string; text: string }, username: string): UserRules | null {
   for (const [index, line] of text.split('\n').entries()) {

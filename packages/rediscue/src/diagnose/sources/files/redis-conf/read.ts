@@ -101,7 +101,7 @@ function emptyConf(file: string): RedisConf {
 }
 
 async function readOne(reading: OpenConf, file: string, content: Buffer): Promise<void> {
-  rememberSecretsIn(decodeText(content).text);
+  rememberSecretsIn(decodeText(content));
   reading.files.add(file);
   for (const include of parse(reading.conf, file, content)) {
     const { conf, files, workingDirectory } = reading;
@@ -151,7 +151,7 @@ function* parse(
   file: string,
   content: string | Buffer,
 ): Generator<{ path: string; place: FilePlace }> {
-  const text = typeof content === 'string' ? content : decodeText(content).text;
+  const text = typeof content === 'string' ? content : decodeText(content);
   const mark = typeof content === 'string' ? null : refusedMark(content);
   if (mark !== null) conf.problems.push({ place: { file, line: 1 }, kind: 'encoding', reason: mark });
   let hasModules = /(?:^|\n)[ \t\r]*loadmodule\s/i.test(text);

@@ -140,7 +140,7 @@ function aclObjects(path: string, isNamed: boolean, files: Files): ObjectOf<'acl
   const bytes = files.bytes(path);
   if (bytes === null) return [];
   const lines = decodeText(bytes)
-    .text.split('\n')
+    .split('\n')
     .map((line) => line.trim());
   const users = new Set(lines.flatMap((line) => /^user +([^ ]+)/.exec(line)?.[1] ?? []));
   const others = lines.filter((line) => line !== '' && !/^(?:#|user +[^ ])/.test(line));

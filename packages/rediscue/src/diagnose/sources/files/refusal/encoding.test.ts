@@ -96,6 +96,22 @@ describe('a byte order mark in an env file', () => {
   });
 });
 
+test.each([
+  ['package.json', '{"scripts": {"start": "REDIS_URL=redis://cache node ."}}'],
+  ['config.json', '{"redis": {"host": "cache"}}'],
+  ['application.properties', 'spring.data.redis.host=cache\n'],
+  ['main.tf', 'resource "aws_elasticache_cluster" "cache" {\n  engine = "redis"\n}\n'],
+  ['Procfile', 'web: REDIS_URL=redis://cache node .\n'],
+  ['compose.yaml', compose],
+  ['shop.service', unit],
+])('%s means the same with a byte order mark', async (path, text) => {
+  const readers = await readersFor([path]);
+  const readSaved = (content: Buffer) => readProject(filesOf({ [path]: content }), readers);
+  const plain = readSaved(saved['UTF-8'](text));
+  expect([...plain.programs, ...plain.uses, ...plain.objects]).not.toEqual([]);
+  expect(readSaved(saved['UTF-8 with a mark'](text))).toEqual(plain);
+});
+
 test('YAML in UTF-16 is read like any other', async () => {
   const files = filesOf({ 'compose.yaml': saved['UTF-16'](compose) });
   expect(readProject(files, await readersFor(files.paths)).programs).toMatchObject([{ name: 'cache' }]);

@@ -1,4 +1,5 @@
-import { decodeText } from '../../../../common/files/text-file.ts';
+import { isUtf8 } from 'node:buffer';
+import { decodeText, getBOMEncoding } from '../../../../common/files/text-file.ts';
 import type { Declarations, Files, FileUser, ReadingProblem } from '../reading.ts';
 import { faultAt } from './refusal.ts';
 
@@ -66,10 +67,10 @@ export function encodingRefusals(reader: string, reading: Declarations, files: F
     const program = known.find((each) => each.files?.test(file) ?? true);
     const bytes = program && files.bytes(file);
     if (!program || !bytes) return [];
-    const { text, encoding } = decodeText(bytes);
-    const fault: Encoding = encoding === null ? 'not-utf-8' : 'utf-16';
-    if (encoding === 'utf-8' || !program.refuses.includes(fault)) return [];
-    if (encoding === null && program.unless?.test(text)) return [];
+    const fault: Encoding = getBOMEncoding(bytes)?.startsWith('utf-16') ? 'utf-16' : 'not-utf-8';
+    if (isUtf8(bytes) || !program.refuses.includes(fault)) return [];
+    const text = decodeText(bytes);
+    if (fault === 'not-utf-8' && program.unless?.test(text)) return [];
     const { by, format, starts } = program;
     const { line, column } = faultAt(text, fault === 'not-utf-8' ? text.indexOf('\uFFFD') : 0, fault);
     return {

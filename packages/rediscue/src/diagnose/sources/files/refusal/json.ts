@@ -31,7 +31,7 @@ export function jsonRefusal(
   user: Omit<FileUser, 'format'>,
   { isStrict }: { isStrict: boolean },
 ): ReadingProblem[] {
-  return refusal(file, text, { ...user, format: 'JSON' }, jsonFault(text.replace(/^\uFEFF/, ''), isStrict));
+  return refusal(file, text, { ...user, format: 'JSON' }, jsonFault(text, isStrict));
 }
 
 function jsonFault(text: string, isStrict: boolean): Fault | null {

@@ -92,8 +92,4 @@ describe('JSON', () => {
     expect(faults(text, true)).toEqual([[1, fault]]);
     expect(faults(text, false)).toEqual([]);
   });
-
-  test('a byte order mark is accepted', () => {
-    expect(faults('\uFEFF{"a": 1}', true)).toEqual([]);
-  });
 });

@@ -48,7 +48,7 @@ export const yamlRefusal = (
 export function yamlFault(text: string, options: Options = {}): Fault | null {
   if (text.length > maxLength) return null;
   try {
-    return firstFault(withoutLoneCr(text.replace(/^\uFEFF/, '')), options);
+    return firstFault(withoutLoneCr(text), options);
   } catch (error) {
     // A parser and a walk that call themselves end on texts that are nested without end.
     if (error instanceof RangeError) return null;

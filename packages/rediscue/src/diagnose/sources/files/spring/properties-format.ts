@@ -13,7 +13,7 @@ export interface Entry {
 /** Entries of the documents of a `.properties` file: Spring splits them at `#---` and `!---`. */
 export function parseProperties(text: string): Entry[][] {
   const documents: Entry[][] = [[]];
-  let at = text.startsWith('\uFEFF') ? 1 : 0;
+  let at = 0;
   while (at < text.length) {
     while (at < text.length && /[ \t\f\r\n]/.test(text[at] ?? '')) at += 1;
     if (at >= text.length) break;

@@ -29,8 +29,7 @@ describe('names', () => {
 
 describe('a properties file', () => {
   test('follows the rules of its format', () => {
-    const text =
-      '\uFEFF# note\n! note\n a = 1 \nb:2\nc 3\nd\\ e\\=f : g\n\u0065=\\u0041\\\n   b\\tc\nh\\\\=1\nempty=\nlast';
+    const text = '# note\n! note\n a = 1 \nb:2\nc 3\nd\\ e\\=f : g\n\u0065=\\u0041\\\n   b\\tc\nh\\\\=1\nempty=\nlast';
     const [entries] = parseProperties(text);
     expect(entries?.map(({ key, value }) => [key, value])).toEqual([
       ['a', '1 '],

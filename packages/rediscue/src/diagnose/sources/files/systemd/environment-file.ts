@@ -6,7 +6,7 @@ import type { Variable } from '../reading.ts';
  */
 export function readEnvironmentFile(file: string, text: string): Variable[] {
   const found = new Map<string, Variable>();
-  const source = text.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const source = text.replace(/\r\n?/g, '\n');
   let line = 1;
   let at = 0;
   while (at < source.length) {

@@ -202,7 +202,7 @@ describe('EnvironmentFile', () => {
     ['A=1\\\n2', '12'],
     ['A=a"b c"d', 'ab cd'],
     ['A=1\nA=2', '2'],
-    ['\uFEFFA=1\r\n', '1'],
+    ['A=1\r\n', '1'],
   ])('%j', (text, value) => {
     expect(readEnvironmentFile('e', text).map((each) => [each.name, each.value])).toEqual([['A', value]]);
   });

@@ -16,7 +16,7 @@ export interface Entry {
 export function readUnitFile(file: string, text: string): { entries: Entry[]; problems: ReadingProblem[] } {
   const entries: Entry[] = [];
   const problems: ReadingProblem[] = [];
-  const lines = text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+  const lines = text.split(/\r\n?|\n/);
   let section = '';
   for (let index = 0; index < lines.length; index += 1) {
     const line = index + 1;

@@ -41,7 +41,7 @@ const reasons: Readonly<Record<string, string>> = {
  * Parses YAML for any format. Scalars stay as they are written: each format has its own idea of numbers. Never throws.
  */
 export function parseYaml(given: string): ParsedYaml {
-  const text = withoutLoneCr(given.replace(/^\uFEFF/, ''));
+  const text = withoutLoneCr(given);
   const lines = new LineCounter();
   const found: ParsedYaml = { text, documents: [], lines, problems: [] };
   const deep = tooDeepAt(text);

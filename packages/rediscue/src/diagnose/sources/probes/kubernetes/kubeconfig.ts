@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
+import { decodeText } from '../../../../common/files/text-file.ts';
 import { addressText } from '../../../../common/network/address.ts';
 import { withoutEnvironment } from '../../../../common/os/without-environment.ts';
 import { nearestWord } from '../../../../common/text/nearest-word.ts';
@@ -131,7 +132,7 @@ function filesOf(environment: Readonly<Record<string, string | undefined>>): str
 async function readConfig(file: string): Promise<Fields | null> {
   let content: string;
   try {
-    content = await readFile(file, 'utf8');
+    content = decodeText(await readFile(file));
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'ENOENT' || code === 'ENOTDIR') return null;

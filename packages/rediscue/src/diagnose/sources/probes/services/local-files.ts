@@ -126,7 +126,7 @@ export class LocalFiles {
       try {
         const bytes = Buffer.allocUnsafe(Math.min(stats.size, most));
         const length = readSync(descriptor, bytes, 0, bytes.length, stats.size - bytes.length);
-        return [decodeText(bytes.subarray(0, length)).text];
+        return [decodeText(bytes.subarray(0, length))];
       } finally {
         closeSync(descriptor);
       }

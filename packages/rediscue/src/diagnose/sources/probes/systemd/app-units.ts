@@ -1,7 +1,9 @@
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { isSystemError } from '../../../../common/errors/system-error.ts';
-import { namesIn, readProc } from '../../../../common/os/proc.ts';
+import { bytesOf } from '../../../../common/files/bytes-of.ts';
+import { decodeText } from '../../../../common/files/text-file.ts';
+import { namesIn } from '../../../../common/os/proc.ts';
 import type { FilePlace } from '../../../../facts/index.ts';
 import { realFolder } from '../../../../redis/target/compose-origin.ts';
 import type { Target } from '../../../../redis/target/index.ts';
@@ -52,7 +54,10 @@ const machine: Files = {
   environment: {},
   renderer: new Renderer({}),
   bytes: () => null,
-  text: (path) => (isFile(path) ? readProc(path) : null),
+  text: (path) => {
+    const bytes = isFile(path) ? bytesOf(path) : null;
+    return bytes && decodeText(bytes);
+  },
   kind: (path) => (isFile(path) ? 'file' : null),
 };
 

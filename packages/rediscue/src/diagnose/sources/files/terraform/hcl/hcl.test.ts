@@ -94,9 +94,7 @@ describe('values', () => {
 
 describe('files', () => {
   test('blocks, labels, comments, one line, no line at the end', () => {
-    const { body, problems } = parseHcl(
-      '\uFEFF# c\n/* d\n */ resource "a" b { # e\n  x = 1 }\nc { y { z = 2 } }\nd {}',
-    );
+    const { body, problems } = parseHcl('# c\n/* d\n */ resource "a" b { # e\n  x = 1 }\nc { y { z = 2 } }\nd {}');
     expect(problems).toEqual([]);
     expect(body.blocks.map(({ type, labels }) => [type, ...labels].join(' '))).toEqual(['resource a b', 'c', 'd']);
     expect(body.blocks[1]?.body.blocks[0]?.body.attributes[0]?.name).toBe('z');

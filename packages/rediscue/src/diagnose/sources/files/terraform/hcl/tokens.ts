@@ -34,7 +34,7 @@ const identifier = /[\p{L}_][\p{L}\p{N}_-]*/uy;
 const number = /\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 const operator = /\.\.\.|==|!=|<=|>=|&&|\|\||=>|::|[{}[\]()=:,.?+\-*/%<>!]/y;
 const heredoc = /<<(-?)([\p{L}_][\p{L}\p{N}_-]*)[ \t]*(?:\r?\n|$)/uy;
-const blank = /[ \t\r\uFEFF]+/y;
+const blank = /[ \t\r]+/y;
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\' };
 
 /** All tokens of an HCL text in one pass. Invalid characters are reported and skipped. */

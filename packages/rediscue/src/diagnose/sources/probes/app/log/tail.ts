@@ -1,5 +1,5 @@
 import { type FileHandle, open } from 'node:fs/promises';
-import { decodeText } from '../../../../../common/files/text-file.ts';
+import { decodeText, getBOMEncoding } from '../../../../../common/files/text-file.ts';
 import type { LogTail } from '../../../files/app/index.ts';
 
 /** How much of a log's end is read. */
@@ -93,14 +93,14 @@ export async function readStream(
 
 /** The mark of UTF-16, which says how all the rest is read; empty for other files. */
 export const markOf = (beginning: Buffer): Buffer =>
-  decodeText(beginning.subarray(0, 2)).encoding?.startsWith('utf-16') ? beginning.subarray(0, 2) : Buffer.alloc(0);
+  getBOMEncoding(beginning)?.startsWith('utf-16') ? beginning.subarray(0, 2) : Buffer.alloc(0);
 
 /** Aligns an offset to a character boundary: in UTF-16, each character has two or four bytes. */
 export const fromCharacter = (offset: number, mark: Buffer): number =>
   mark.length > 0 ? offset + (offset % 2) : offset;
 
 export const textOf = (bytes: Buffer, from: number, mark: Buffer): string =>
-  decodeText(from === 0 ? bytes : Buffer.concat([mark, bytes])).text;
+  decodeText(from === 0 ? bytes : Buffer.concat([mark, bytes]));
 
 /** Drop a line whose beginning is missing. */
 function cut(tail: LogTail): LogTail {
