@@ -32,7 +32,14 @@ const rows: Row[] = [
   {
     kind: 'process',
     running: { process: serverProcess(), ...withFile('/srv/app/redis.conf') },
-    stopped: { ...withFile('/srv/app/redis.conf'), target: { username: null, password: { set: false } } },
+    stopped: {
+      ...withFile('/srv/app/redis.conf'),
+      target: {
+        username: null,
+        password: { set: false },
+        sources: [{ kind: 'environment', name: 'REDIS_URL', place: null }],
+      },
+    },
     start: ['redis-server /srv/app/redis.conf --daemonize yes'],
     restart: [],
     lasts: 'CONFIG REWRITE',
