@@ -34,6 +34,22 @@ test.skipIf(!can('namespaces'))('a full stack gets a limit that lasts, and only 
   await text('down --yes');
 });
 
+test.skipIf(!can('namespaces'))("a lowered limit of a single node isn't kept below the stack's", async () => {
+  const project = new Site(world).project('single', {});
+  project.write(
+    'rediscue.yaml',
+    `${project.settings}stack:\n  server: ${serverBinary}\n  topology: standalone\n  directives:\n    maxmemory: 64mb\n`,
+  );
+  const text = async (line: string) => (await project.command(...line.split(' '))).stdout.replaceAll(/\s+/g, ' ');
+  await text('up --detach');
+  await text('cli --admin CONFIG SET maxmemory 1mb');
+  const lower = await text('run raise-memory-limit --dry-run');
+  expect(lower).not.toContain('config apply');
+  expect(lower).toContain("To go back to the stack's limit of 64 MiB: rediscue up --detach");
+  expect(await text('run raise-memory-limit --set to=80MiB --dry-run')).toContain('config apply maxmemory=80mb');
+  await text('down --yes');
+});
+
 test("a user that may not read settings gets no plan, and isn't offered one", async () => {
   const server = await startServer(world);
   const client = await server.client();

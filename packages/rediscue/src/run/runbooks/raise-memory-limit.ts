@@ -1,5 +1,8 @@
 import { bytes, parseBytes } from '../../common/text/bytes.ts';
+import { quoted } from '../../common/text/quoted.ts';
+import { ownStackOf } from '../../diagnose/judge/causes/fixes/own-stack.ts';
 import { byLastingNames, isAmong } from '../../diagnose/judge/causes/live/topology.ts';
+import { limitInFile } from '../../diagnose/judge/causes/memory/raise-limit.ts';
 import { boundOf, isNearlyFull, noRoomText, raisedMebibytes, room } from '../../diagnose/judge/causes/memory/room.ts';
 import type { EndpointView } from '../../diagnose/judge/causes/view.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -79,6 +82,15 @@ const leftOut = ({ view }: Situation): string[] =>
 /** `config apply` gives all servers one value, so it only fits if they have the same. */
 function howToKeep(limits: readonly Raised[], { project, view }: Situation): string[] {
   const value = Math.max(...limits.map(({ raised }) => raised));
+  const ofStack = limits.find(({ at }) => ownStackOf(at) !== null)?.at;
+  const own = ofStack ? limitInFile(ofStack) : value;
+  // The limit may have been lowered by hand, and `config apply` would then lower that of the stack for good.
+  if (!own) return [];
+  if (own > value) {
+    const folder = ofStack && ownStackOf(ofStack)?.folder;
+    const start = `rediscue up --detach${folder ? ` --dir ${quoted(folder)}` : ''}`;
+    return [`To go back to the stack's limit of ${bytes(own)}: ${start}`];
+  }
   const isSame =
     limits.every(({ raised }) => raised === value) && view.endpoints.every((at) => at.infoNumber('maxmemory') !== 0);
   const size = (limit: number) => (limit % mebibyte === 0 ? `${limit / mebibyte}mb` : String(limit));

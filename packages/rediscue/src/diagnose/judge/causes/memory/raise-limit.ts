@@ -56,6 +56,6 @@ export function raiseBound(at: EndpointView, size: number, { before = '', after 
 }
 
 /** The limit that the server starts with; null if unknown. CONFIG GET has no say: the limit may have been lowered. */
-function limitInFile(at: EndpointView): number | null {
+export function limitInFile(at: EndpointView): number | null {
   return bytesIn(ownFile(at)?.directives.findLast(({ name }) => name === 'maxmemory')?.values[0] ?? '');
 }
