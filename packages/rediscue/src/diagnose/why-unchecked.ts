@@ -12,21 +12,21 @@ export async function whyUnchecked({ report, facts }: Diagnosed): Promise<Redisc
   if (isAppUnknown(report) || (containersIn(report)?.isNamed && targets.length === 0))
     return errors.appNotSeen({ why: notChecked[0]?.why ?? 'nothing was seen' });
   const [doubted] = [...doubtedApps(report), ...outOfReach(report)];
-  const doubt = doubted && notChecked.find(({ what }) => what.startsWith(`${doubted.target} `));
+  const doubt = doubted && notChecked.find(({ kind, target }) => kind === 'target-access' && target === doubted.target);
   if (doubt) return errors.appNotSeen({ why: doubt.why });
   const log = logIn(report);
   if (log?.events.some(({ deploy, isRedis }) => deploy && isRedis))
     return errors.appNotSeen({ why: 'the error in its log is from before the last deploy' });
   // Without a target, its files could not be read in time.
   const reason = notChecked.find(
-    ({ what }) => targets.length === 0 || targets.some(({ name }) => what.startsWith(name)),
+    ({ kind, target }) => targets.length === 0 || (kind !== undefined && targets.some(({ name }) => name === target)),
   );
   const { uncheckedServices } = await import('./judge/not-checked/outsiders.ts');
   const { projectView } = await import('./judge/view.ts');
   const [deployed] = reason === undefined ? uncheckedServices(projectView(facts)) : [];
   if (deployed !== undefined) return errors.nothingLookedAt({ why: deployed.why, isInCluster: false });
-  // Without a target, nothing else in the message says what "it" is.
-  const about = targets.length === 0 && reason?.why.startsWith('it ') ? `${reason.what}${reason.why.slice(2)}` : null;
+  // Without a target, nothing else in the message says what the reason is about.
+  const about = targets.length === 0 && reason ? (reason.sentence ?? `${reason.what}: ${reason.why}`) : null;
   const why =
     about ?? reason?.why ?? (targets.length === 0 ? 'no file here names one' : 'this machine cannot reach it');
   // Servers could be contacted from here, so another place to run this wouldn't help.

@@ -6,7 +6,7 @@ import { FoundSettingsFact } from './apps/found-settings.ts';
 import { ObservedFact } from './apps/observed.ts';
 import { RunningAppsFact } from './apps/running-apps.ts';
 import { AppsFact } from './apps/surveyed-app.ts';
-import { asSavedToday } from './diagnosis/earlier-facts.ts';
+import { asSavedToday, withNoteFields } from './diagnosis/earlier-facts.ts';
 import { factWithoutTokens } from './diagnosis/without-tokens.ts';
 import { CheckedFrom } from './hosting/checked-from.ts';
 import { CloudFact } from './hosting/cloud.ts';
@@ -31,6 +31,7 @@ import { TrafficFact } from './servers/traffic.ts';
 import { WaitsFact } from './servers/waits.ts';
 import * as wire from './servers/wire.ts';
 import type { CommandResult } from './shared.ts';
+import { NotChecked } from './shared.ts';
 import { RivalsFact, TargetFact } from './targets/target.ts';
 
 /** Everything that can be known, by the name of the probe that gathers it. The one list of probe names. */
@@ -146,8 +147,7 @@ const AnyFact = z.object({
   data: z.unknown(),
 });
 
-export const NotChecked = z.object({ what: z.string(), why: z.string() });
-export type NotChecked = z.infer<typeof NotChecked>;
+export type { NotChecked };
 
 /** The budget ended before the check did. */
 const OutOfTime = z.object({
@@ -205,8 +205,10 @@ export interface Facts {
 /** Checks a saved bundle. Throws zod's error, which names the place, when it is not one. */
 export function parseFacts(value: unknown): Facts {
   const parsed = FactsFile.parse(value);
+  const targets = parsed.facts.flatMap(({ target }) => target ?? []);
   return {
     ...parsed,
+    notChecked: parsed.notChecked.map((note) => withNoteFields(note, targets)),
     facts: parsed.facts.map((fact) => ({
       ...fact,
       data: factWithoutTokens(fact.probe, factSchemas[fact.probe].parse(asSavedToday(fact.probe, fact.data))),

@@ -63,3 +63,21 @@ export type BadValue = z.infer<typeof BadValue>;
  */
 export const UnknownWord = z.enum(['slip', 'valkey', 'other']);
 export type UnknownWord = z.infer<typeof UnknownWord>;
+
+export const NotChecked = z.object({
+  what: z.string().meta({ description: 'What could not be checked, or what is possible but not proven.' }),
+  why: z.string().meta({ description: 'The reason, and what would make the check possible.' }),
+  kind: z
+    .enum(['target', 'target-access', 'failing-unused', 'log', 'namespace-logs', 'closed-file'])
+    .optional()
+    .meta({
+      description:
+        'target: all of `target`. target-access: `target` from one place, or with one login. failing-unused: a ' +
+        "declared Redis that fails, and that the watched app didn't use. log: one log. namespace-logs: the logs of " +
+        'all pods there. closed-file: a file or folder of the project that this user may not read. More may be added.',
+    }),
+  target: z.string().optional().meta({ description: 'The name of the target that `what` names.' }),
+  deniedProbe: z.string().optional().meta({ description: 'The probe that a user with more ACL rights could run.' }),
+  sentence: z.string().optional().meta({ description: 'The reason in words that need no `what` before them.' }),
+});
+export type NotChecked = z.infer<typeof NotChecked>;

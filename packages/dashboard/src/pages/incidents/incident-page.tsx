@@ -1,5 +1,6 @@
 import './incidents.css';
 import { useState } from 'preact/hooks';
+import { showsValue } from '../../../../rediscue/src/common/text/shown-value.ts';
 import type { IncidentStory } from '../../../../rediscue/src/watch/history/contract.ts';
 import type { IncidentReport } from '../../../../rediscue/src/watch/reports/contract.ts';
 import { now } from '../../live/overview.ts';
@@ -127,7 +128,7 @@ const headingOf = (
   { sentence, lead }: Pick<IncidentStory, 'sentence' | 'lead'>,
   report: IncidentReport | null,
 ): Pick<IncidentStory, 'sentence' | 'lead'> =>
-  report === null || report.writtenAt === null || sentence.startsWith(report.title)
+  report === null || report.writtenAt === null || showsValue(sentence, report.title)
     ? { sentence, lead }
     : { sentence: report.title, lead: sentence };
 

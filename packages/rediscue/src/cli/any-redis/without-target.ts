@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { RediscueError } from '../../common/errors/errors.ts';
+import { detailOf, errors, type RediscueError } from '../../common/errors/errors.ts';
 import { againWithSudo } from '../../common/os/root.ts';
 import { clean } from '../../common/text/layout.ts';
 import { signalWithin } from '../../common/time/deadline.ts';
@@ -104,7 +104,7 @@ export async function withoutTarget(
   const again = `rediscue ${command.name}`;
   const ofReport = report ? withRoot(report, { again }).map((line) => line.trim()) : [];
   const sudo = needsRoot ? [`Root can read the password of Redis: sudo ${again}`] : ofReport;
-  const hasSudo = failure.hint?.includes(againWithSudo);
+  const hasSudo = detailOf(failure, errors.table.noTarget)?.hasClosedFiles;
   throw Object.assign(failure, {
     hint: [...(hasSudo ? [] : sudo), failure.hint, ...(found ? appLines(found) : []), ...lines].join('\n'),
   });

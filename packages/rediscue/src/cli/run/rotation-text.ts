@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { clean, wrap } from '../../common/text/layout.ts';
-import { upperArticle } from '../../common/text/letter-case.ts';
+import { upperArticle, upperOrdinaryWord } from '../../common/text/letter-case.ts';
 import { plural } from '../../common/text/plural.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { duration } from '../../common/time/duration.ts';
@@ -145,12 +145,12 @@ function stuckText({ users }: Withdrawn, { refused, older }: TrialResult, place:
 function unsavedText(edits: readonly Edit[], isEarly: boolean): [string, string[]] {
   const servers = [...new Set(edits.map(({ server }) => server))];
   // It may also begin with the name of a server.
-  const why = edits[0]?.why.replace(/^(the|no|its|an?) /, (word) => word[0]?.toUpperCase() + word.slice(1));
+  const why = upperOrdinaryWord(edits[0]?.why ?? '');
   const files = Map.groupBy(edits, ({ server, file }) => (servers.length === 1 ? file : `${file} of ${server}`));
   return [
     `✖ ${together(servers)} can't save a new password`,
     [
-      `${why?.replace(/\.$/, '')}.`,
+      `${why.replace(/\.$/, '')}.`,
       isEarly ? 'No password was changed: the old one still works.' : 'Both passwords are valid.',
       ...[...files].flatMap(([file, some]) => [`Change ${file} yourself:`, ...some.map(({ todo }) => todo)]),
       isEarly

@@ -1,4 +1,5 @@
 import { isRediscueError } from '../../common/errors/errors.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import type { Target } from '../../redis/target/index.ts';
 import { grantText, userOf } from '../backup/sources/errors.ts';
 import { withHint } from '../backup/stores/no-room.ts';
@@ -18,6 +19,6 @@ export const explainRights =
   (target: Target) =>
   (error: unknown): never => {
     const grant = isRediscueError(error) ? grantFor(error.message, target) : null;
-    if (!isRediscueError(error) || grant === null || error.hint?.endsWith(grant)) throw error;
+    if (!isRediscueError(error) || grant === null || showsValue(error.hint ?? '', grant)) throw error;
     throw withHint(error, error.hint === null ? grant : `${error.hint}\n${grant}`);
   };

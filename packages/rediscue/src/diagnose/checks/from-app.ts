@@ -114,7 +114,7 @@ function recordAsSeen(
     );
   if (given)
     context.skip(
-      `the password for ${fact.name}, as ${from} would use it`,
+      { what: `the password for ${fact.name}, as ${from} would use it`, target: fact.name },
       'only the application can reach that server, and Rediscue sends no password from there',
     );
 }

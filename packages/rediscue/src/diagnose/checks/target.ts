@@ -178,8 +178,8 @@ class ServerGroup {
       // A node may have a second name, so a cluster's limit is on top of the others.
       const most = maxEndpoints + (one.from === 'cluster' ? maxClusterNodes : 0);
       if (this.#seen.size >= most) {
-        const what = `more servers of ${this.#target.fact.name}`;
-        context.skip(what, `one run checks at most ${most} servers`);
+        const { name } = this.#target.fact;
+        context.skip({ what: `more servers of ${name}`, target: name }, `one run checks at most ${most} servers`);
         break;
       }
       this.#seen.add(one.endpoint.subject);

@@ -80,8 +80,7 @@ export function printedError({ events, unknown, otherException }: AppLogFact): s
   return text && `It logged ${error === undefined ? 'a failed request' : 'an error'}: ${quoted(brief(text))}.`;
 }
 
-const emptyWhy = ({ file }: AppLogFact): string =>
-  file === '-' ? 'nothing came through the pipe. If its command is slow, add `--budget 60s`' : 'it is empty';
+const emptyPipe = 'nothing came through the pipe. If its command is slow, add `--budget 60s`';
 
 /** Notes on a given log's contents, or their absence, that no finding covers. */
 export function unclearInLog(project: ProjectView): NotChecked[] {
@@ -90,13 +89,15 @@ export function unclearInLog(project: ProjectView): NotChecked[] {
   const isWatched = observedOf(project) !== undefined;
   const unnamed = isWatched ? "your app's output" : 'the log';
   const what = log.file === '-' ? unnamed : log.file;
-  if (log.lines === 0 && !isWatched) return [{ what, why: emptyWhy(log) }];
+  const note = (why: string, about = what): NotChecked => ({ what: about, why, sentence: why });
+  const noteThat = (state: string): NotChecked => ({ what, why: `it ${state}`, sentence: `${what} ${state}` });
+  if (log.lines === 0 && !isWatched) return [log.file === '-' ? note(emptyPipe) : noteThat('is empty')];
   const [unknown] = log.unknown ?? [];
   const other = log.events.findLast(({ isRedis, isOver }) => !isRedis && !isOver);
-  if (unknown !== undefined) return [{ what, why: `Rediscue doesn't know this error: ${unknown}` }];
+  if (unknown !== undefined) return [note(`Rediscue doesn't know this error: ${unknown}`)];
   if (other !== undefined)
-    return [{ what: lineText(log, other), why: `this error doesn't seem to be about Redis: ${other.text}` }];
+    return [note(`this error doesn't seem to be about Redis: ${other.text}`, lineText(log, other))];
   return project.targets.length > 0 || isWatched || log.events.some(({ deploy, isRedis }) => deploy && isRedis)
     ? []
-    : [{ what, why: 'it has no current failure of Redis, and no Redis URL was found to check' }];
+    : [noteThat('has no current failure of Redis, and no Redis URL was found to check')];
 }

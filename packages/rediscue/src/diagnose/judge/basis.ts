@@ -1,4 +1,5 @@
 import { isSourceCode } from '../../common/names/source-code.ts';
+import { lowerOrdinaryWord } from '../../common/text/letter-case.ts';
 import type { ProbeName } from '../../facts/index.ts';
 import type { CauseCode } from './causes/catalogue.ts';
 import { placeOf } from './causes/declared/places.ts';
@@ -23,10 +24,6 @@ export function basisOf(code: CauseCode, finding: Finding, target?: TargetView):
   return [...where, address].some((place) => place && isSourceCode(place.file)) ? 'inferred' : 'seen';
 }
 
-/** Words that have a capital letter only because they begin a sentence. Names, such as Redis, keep theirs. */
-const ordinaryWord =
-  /^(?:The|This|An?|No|Nothing|None|One|Your|In|Inside|On|Only|Without|With|Where|Every|All)\b(?=,? )/;
-
 /** The sentence of a finding as reports show it: what is inferred is worded as a guess. */
 export const worded = (summary: string, basis: Basis): string =>
-  basis === 'seen' ? summary : `It looks as if ${summary.replace(ordinaryWord, (word) => word.toLowerCase())}`;
+  basis === 'seen' ? summary : `It looks as if ${lowerOrdinaryWord(summary)}`;

@@ -1,3 +1,4 @@
+import { accessPart } from '../../facts/diagnosis/not-checked.ts';
 import type { NotChecked } from '../../facts/index.ts';
 import type { EndpointView, ProjectView, TargetView } from './causes/view.ts';
 import { answers, isSwitchedOff, wasContacted } from './links/contact.ts';
@@ -12,7 +13,7 @@ export function unusable(targets: readonly TargetView[]): NotChecked[] {
       // Others report the targets that could not be checked.
       .filter((target) => wasLookedAt(target) && (!target.entries.some(answers) || hasFailingLink(target)))
       .map((target) => ({
-        what: `${target.name} does not work`,
+        ...accessPart(target.name, 'does not work'),
         why: `no known cause fits. ${target.entries.map(lastStage).join('; ') || 'No server could be contacted'}`,
       }))
   );
@@ -27,7 +28,7 @@ const hasFailingLink = ({ project, name }: TargetView): boolean =>
 export const doubted = ({ targets }: ProjectView): NotChecked[] =>
   targets.filter(wasContacted).flatMap((target) => {
     const doubt = doubtOf(target);
-    return doubt ? { what: `${target.name} as your app uses it`, why: doubtText(doubt) } : [];
+    return doubt ? { ...accessPart(target.name, 'as your app uses it'), why: doubtText(doubt) } : [];
   });
 
 /** It was typed, or could be checked as an application that uses it would reach it. */

@@ -24,5 +24,6 @@ export function isOnlyClosedToUs(target: TargetView): boolean {
 export const closedToUs = ({ targets }: ProjectView): NotChecked[] =>
   targets.filter(isOnlyClosedToUs).map(({ name }) => ({
     what: `the server behind ${name}`,
+    target: name,
     why: "Rediscue can't connect as your app does. If the app has its own CA, set REDIS_TLS_CA_FILE to it",
   }));

@@ -1,3 +1,4 @@
+import { showsValue } from '../../common/text/shown-value.ts';
 import { editText } from '../judge/actions/action.ts';
 import type { RootCause } from './contract.ts';
 
@@ -15,7 +16,7 @@ export function byHand({ places, edits = [] }: ReportedFix): string[] {
 
 /** A title that names the place says it all. */
 export const isInTitle = ({ title, places, edits = [] }: ReportedFix): boolean =>
-  edits.length === 0 && places.every(({ file, line }) => line !== undefined && title.includes(`${file}:${line}`));
+  edits.length === 0 && places.every(({ file, line }) => line !== undefined && showsValue(title, `${file}:${line}`));
 
 const sentences: Partial<Record<ReportedFix['needs'][number], string>> = {
   password: "Set REDISCLI_AUTH to the application's password first.",

@@ -5,7 +5,7 @@ import { AppsFact } from '../../facts/apps/surveyed-app.ts';
 import { Link } from '../../facts/diagnosis/link.ts';
 import { SurveyFact } from '../../facts/hosting/survey.ts';
 import { HarmKind } from '../../facts/servers/harm.ts';
-import { FilePlace } from '../../facts/shared.ts';
+import { FilePlace, NotChecked } from '../../facts/shared.ts';
 import { needs } from '../judge/actions/needs.ts';
 
 /**
@@ -58,7 +58,12 @@ const ReportTarget = z.object({
   }),
 });
 
-const ChainLink = z.object({ code, why: z.string(), evidence: evidenceIds });
+const ChainLink = z.object({
+  code,
+  why: z.string(),
+  quote: z.string().optional().meta({ description: "The line of an app's log that shows it, as in `links`." }),
+  evidence: evidenceIds,
+});
 
 const edits = z.array(
   z.union([
@@ -158,6 +163,10 @@ export const RootCause = z.object({
   where: z.array(FilePlace),
   chain: z.array(ChainLink).meta({ description: 'From the symptom (first) to this cause (last).' }),
   evidence: evidenceIds,
+  queue: z
+    .object({ name: z.string(), group: z.string().nullable() })
+    .optional()
+    .meta({ description: 'The queue that it is about. `group`: the consumer group of a stream.' }),
   isUrgent: z
     .literal(true)
     .optional()
@@ -201,11 +210,6 @@ export const Evidence = z.object({
   data: z.unknown(),
 });
 export type Evidence = z.infer<typeof Evidence>;
-
-const ReportNotChecked = z.object({
-  what: z.string().meta({ description: 'What could not be checked, or what is possible but not proven.' }),
-  why: z.string().meta({ description: 'The reason, and what would make the check possible.' }),
-});
 
 const LoggedError = z
   .object({
@@ -279,7 +283,7 @@ export const Report = z
         'What the servers refused, lost or held up, if anything. Harm that is over leaves `status` as it is.',
     }),
     evidence: z.array(Evidence).meta({ description: 'Everything that was measured in this run.' }),
-    notChecked: z.array(ReportNotChecked),
+    notChecked: z.array(NotChecked),
     isCutShort: z.boolean().optional().meta({
       description: 'Some files of the project were not read: they may declare further targets. See `notChecked`.',
     }),

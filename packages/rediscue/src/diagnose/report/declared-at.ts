@@ -1,5 +1,6 @@
 import { addressText } from '../../common/network/address.ts';
 import { plural } from '../../common/text/layout.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import type { FactData, FilePlace } from '../../facts/index.ts';
 import { writtenAt } from '../../facts/targets/source-name.ts';
 import type { Report, RootCause } from './contract.ts';
@@ -34,16 +35,16 @@ export function setIn(report: Report, root: RootCause): string | null {
   const sources = sourcesOf(report, root.target).flatMap((each) => (each.urlVariable ? [writtenAt(each), each] : each));
   // The lines of a watched app's clients are shown above, and the setting isn't.
   const isOnlyClient = sources[0]?.kind === 'environment' && observedIn(report) !== undefined;
-  if (first === undefined || (isOnlyClient && !root.summary.includes(first.file))) {
+  if (first === undefined || (isOnlyClient && !showsValue(root.summary, first.file))) {
     const [source] = sources;
     const isOfAddress = /^(?:network|tls|auth|config)\//.test(root.code);
     // The sentence may name the variable itself, or another one that matters more.
-    if (sources.some(({ name }) => name !== null && root.summary.includes(name))) return null;
+    if (sources.some(({ name }) => name !== null && showsValue(root.summary, name))) return null;
     return isOfAddress && source?.kind === 'environment' ? `Set in the environment${settingText(source, root)}` : null;
   }
   // The sentence may name the place itself.
   const isWhole = first.line === undefined || first.line === 1;
-  if (root.summary.includes(isWhole ? first.file : `${first.file}:`)) return null;
+  if (showsValue(root.summary, isWhole ? first.file : `${first.file}:`)) return null;
   const source = sources.find(({ place }) => place?.file === first.file && place.line === first.line);
   if (source?.implicit) {
     const text = source.implicit === 'name' ? fixedText(source, factOf(report, root.target)) : '';

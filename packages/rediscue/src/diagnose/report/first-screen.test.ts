@@ -136,7 +136,12 @@ describe('the leading cause', () => {
     ['app/endpoint-failing', refused, tried.target],
   ])("isn't the cause of the second row, behind %s", (symptom, logged, target) => {
     const behind = (code: string, text: string) => [
-      { code, why: `the application logged ${quoted(brief(text))} (app.log:1)`, evidence: [] },
+      {
+        code,
+        why: `the application logged ${quoted(brief(text))} (app.log:1)`,
+        evidence: [],
+        ...(code === 'app/logged-error' && { quote: text }),
+      },
     ];
     const links = [failing('mail', { target: null, quote: refused }), failing('wiki', { quote: full })];
     const rootCauses = [

@@ -1,5 +1,6 @@
 import type { Link } from '../../facts/diagnosis/link.ts';
 import { stages } from '../../facts/diagnosis/stage.ts';
+import { shortQueueLabel } from '../../facts/queues/queue-names.ts';
 import { isSerious, traitsOf } from '../judge/causes/traits.ts';
 import type { Report, RootCause } from './contract.ts';
 import { failingLinks } from './verdict/failing.ts';
@@ -13,20 +14,16 @@ function isOfLaterStage({ code }: RootCause, { stage }: Link): boolean {
 function explains(root: RootCause, link: Link): boolean {
   const isElsewhere = root.target !== null && link.target !== null && root.target !== link.target;
   if (isElsewhere) return false;
-  if (link.queue) return root.code.startsWith('queue/') && root.summary.includes(link.queue.name);
+  if (link.queue) return root.queue !== undefined && shortQueueLabel(root.queue) === link.queue.name;
   if (!isSerious(root)) return false;
   const effects = [root, ...root.chain].map(({ code }) => traitsOf(code).effect);
   if (link.witness === 'app') return effects.includes('in-app');
   return effects.some((effect) => effect === 'fails' || effect === 'writes-fail') && !isOfLaterStage(root, link);
 }
 
-/** Its chain has the error of this link. A chain quotes only the start of a line, without a sign or a full stop. */
-function isBehindQuote({ chain }: RootCause, { witness, quote = '' }: Link): boolean {
-  const start = quote.slice(0, 100).replace(/^[-+]|[.\s]+$/g, '');
-  // That symptom ties the log's first error to any server that fails.
-  const own = chain.filter(({ code }) => code !== 'app/endpoint-failing');
-  return witness === 'app' && start !== '' && own.some(({ why }) => why.includes(start));
-}
+/** Its chain has the error of this link. */
+const isBehindQuote = ({ chain }: RootCause, { witness, quote }: Link): boolean =>
+  witness === 'app' && quote !== undefined && chain.some((each) => each.quote === quote);
 
 /** It is about the error or the server of another failing link. */
 function isOfOther(root: RootCause, link: Link, others: readonly Link[]): boolean {

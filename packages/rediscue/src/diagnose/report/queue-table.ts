@@ -75,7 +75,7 @@ export function queueTableOf(report: Report, root: RootCause, { width }: RenderO
   const data = fact?.data as FactData<'queues'> | undefined;
   const roots = report.rootCauses.filter((each) => each.code.startsWith('queue/') && factOf(each) === fact);
   if (data?.state !== 'ok' || roots[0] !== root) return [];
-  const isNamed = ({ name }: Queue) => Number(roots.some(({ summary }) => summary.includes(`\`${name}\``)));
+  const isNamed = ({ name }: Queue) => Number(roots.some(({ queue }) => queue?.name === name));
   const queues = [...data.value.queues, ...(data.value.inOtherDatabases ?? [])].toSorted(
     (a, b) => isNamed(b) - isNamed(a),
   );

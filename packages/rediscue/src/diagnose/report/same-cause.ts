@@ -1,4 +1,5 @@
 import { place } from '../../common/text/layout.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import type { Report, RootCause } from './contract.ts';
 import { isDeadEnd } from './offer.ts';
 
@@ -56,5 +57,5 @@ const withoutAddress = (title = ''): string => title.replace(/\S+:\d+/g, '');
  */
 function nameOf({ evidence }: Report, { evidence: ids, summary, where: [first], target }: RootCause): string | null {
   const cited = evidence.filter(({ id }) => ids.includes(id)).map(({ subject }) => subject);
-  return cited.find((subject) => summary.includes(subject)) ?? (first ? place(first) : target);
+  return cited.find((subject) => showsValue(summary, subject)) ?? (first ? place(first) : target);
 }

@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { logPart, otherUserAdvice, probePart } from '../../facts/diagnosis/not-checked.ts';
+import { namespaceLogsPart, otherUserAdvice } from '../../facts/diagnosis/not-checked.ts';
 import type { Report, RootCause } from './contract.ts';
 import { renderJunit } from './junit.ts';
 import { renderMarkdown } from './markdown.ts';
@@ -97,7 +97,8 @@ describe('the text of a report', () => {
   it('says once what the user may not ask on several servers', () => {
     const denied = ['a:1', 'b:1'].flatMap((server) =>
       ['config', 'slowlog'].map((probe) => ({
-        what: probePart(probe, server),
+        what: `${probe} of ${server}`,
+        deniedProbe: probe,
         why: `NOPERM. ${otherUserAdvice('+x')}`,
       })),
     );
@@ -108,7 +109,7 @@ describe('the text of a report', () => {
   });
 
   it('names the right that is missing to read the logs of the apps', () => {
-    const notChecked = [{ what: logPart('namespace', 'shop'), why: 'your account needs pods/log' }];
+    const notChecked = [{ ...namespaceLogsPart('shop'), why: 'your account needs pods/log' }];
     expect(renderText({ ...healthySample, notChecked }, plain).replace(/\s+/g, ' ')).toContain(
       'Not checked: the logs of the namespace shop. Your account needs pods/log.',
     );

@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../common/network/own-machine.ts';
+import { targetPart } from '../../facts/diagnosis/not-checked.ts';
 import type { AppLogFact, CloudFact, NotChecked } from '../../facts/index.ts';
 import { writtenName } from '../../facts/targets/source-name.ts';
 import { platformOf } from '../../redis/errors/read/entries.ts';
@@ -42,6 +43,6 @@ export function platformLog(log: GivenLog, cloud: Sources['cloud'], targets: rea
   return {
     platform: { name, variable: source?.name ? { name: source.name, place: source.place } : null },
     targets: targets.filter((target) => !local.includes(target)),
-    notChecked: local.map(({ fact }) => ({ what: fact.name, why })),
+    notChecked: local.map(({ fact }) => ({ ...targetPart(fact.name), why })),
   };
 }

@@ -119,3 +119,16 @@ test.each([
   const facts = parseFacts({ ...rest, takenAt, look: 'files', facts: [{ ...fact, at: takenAt }] });
   expect(JSON.stringify(judge(facts, causes).findings.map(({ finding }) => finding.found))).toContain(fix);
 });
+
+test.each([
+  [loser, { kind: 'target', target: loser }],
+  [`${loser} from here`, { kind: 'target-access', target: loser }],
+  [`the queues of ${winner}`, { target: winner }],
+  ['the log of web-0', { kind: 'log' }],
+  ['the logs of the namespace shop', { kind: 'namespace-logs' }],
+  ['containers of this machine', {}],
+])('a saved note on %s gets the fields that reports read', (what, fields) => {
+  const note = { what, why: 'no answer' };
+  const saved = { ...(savedWith('') as object), notChecked: [note] };
+  expect(parseFacts(saved).notChecked).toEqual([{ ...note, ...fields }]);
+});

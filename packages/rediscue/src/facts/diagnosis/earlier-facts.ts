@@ -1,5 +1,6 @@
 import { objectKinds } from '../project/objects.ts';
 import type { VariableOrigin } from '../project/variable-origin.ts';
+import type { NotChecked } from '../shared.ts';
 
 type Data = Readonly<Record<string, unknown>>;
 
@@ -8,6 +9,18 @@ export function asSavedToday(probe: string, data: unknown): unknown {
   if (probe === 'rivals') return withEach(data, 'overridden', withOrigin);
   if (probe === 'configFile') return withEach(data, 'problems', withLimit);
   return probe === 'objects' ? withEach(data, 'objects', asKnownObject) : data;
+}
+
+/** Earlier releases said only in the text of `what` which log or which of the `targets` wasn't checked. */
+export function withNoteFields(note: NotChecked, targets: readonly string[]): NotChecked {
+  const { what, kind } = note;
+  if (kind !== undefined || note.target !== undefined) return note;
+  if (what.startsWith('the log of ')) return { ...note, kind: 'log' };
+  if (what.startsWith('the logs of the namespace ')) return { ...note, kind: 'namespace-logs' };
+  const [target] = targets.filter((name) => what.includes(name)).toSorted((a, b) => b.length - a.length);
+  if (target === undefined) return note;
+  if (what === target) return { ...note, target, kind: 'target' };
+  return { ...note, target, ...(what.startsWith(`${target} `) && { kind: 'target-access' }) };
 }
 
 const isData = (value: unknown): value is Data => typeof value === 'object' && value !== null;

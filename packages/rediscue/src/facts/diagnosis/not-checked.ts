@@ -1,24 +1,31 @@
 import type { UnreadLog } from '../apps/observed.ts';
+import type { NotChecked } from '../shared.ts';
 
-// The JSON of reports and of saved facts has only `what` and `why`. Entries that a report looks for again get their
-// `what` from here, so that writer and reader can't drift apart.
+// Entries that a report looks for again get their `what` and their fields from here.
+
+/** What wasn't checked, without the reason. */
+export type Part = Omit<NotChecked, 'why'>;
 
 export const appParts = { app: 'your app', connections: "your app's connections", redis: "your app's Redis" } as const;
 
 export const isAboutApp = ({ what }: { what: string }): boolean => Object.values<string>(appParts).includes(what);
 
-const logPrefixes = { one: 'the log of ', namespace: 'the logs of the namespace ' } as const;
+export const targetPart = (target: string): Part => ({ what: target, kind: 'target', target });
 
-export const logPart = (kind: keyof typeof logPrefixes, name: string): string => `${logPrefixes[kind]}${name}`;
+/** `how`: `from here`, `as web`, `with its password`. */
+export const accessPart = (target: string, how: string): Part => ({
+  what: `${target} ${how}`,
+  kind: 'target-access',
+  target,
+});
 
-export const isAboutLog = ({ what }: { what: string }): boolean =>
-  Object.values(logPrefixes).some((prefix) => what.startsWith(prefix));
+export const logPart = (name: string): Part => ({ what: `the log of ${name}`, kind: 'log' });
 
 /** A missing right hides the errors of all apps there. */
-export const isAboutAllLogs = ({ what }: { what: string }): boolean => what.startsWith(logPrefixes.namespace);
-
-/** Ends the note on a declared Redis that a watched app didn't use. */
-export const failsThere = ", and Redis doesn't work there";
+export const namespaceLogsPart = (name: string): Part => ({
+  what: `the logs of the namespace ${name}`,
+  kind: 'namespace-logs',
+});
 
 const unreadBecause: Readonly<Record<UnreadLog['why'], string>> = {
   unreadable: "your app may have logged errors there, but Rediscue can't read the file",
@@ -33,15 +40,7 @@ export const unreadLogNote = ({ file, why }: UnreadLog): { what: string; why: st
 
 export const runningAppPart = 'your running app';
 
-export const probePart = (probe: string, server: string): string => `${probe} of ${server}`;
-
-const otherUser = 'Use a user with ';
-
-export const otherUserAdvice = (grant: string): string => `${otherUser}${grant} to check it`;
-
-/** The probe of a note, if a user with more rights could run it. */
-export const deniedProbe = ({ what, why }: { what: string; why: string }): string | undefined =>
-  why.includes('NOPERM') && why.includes(otherUser) ? what.split(' ')[0] : undefined;
+export const otherUserAdvice = (grant: string): string => `Use a user with ${grant} to check it`;
 
 /** The short report names this one: a tick must not hide that the next `compose up` may lose keys. */
 export const newContainerPart = 'whether a new container keeps the settings and keys';

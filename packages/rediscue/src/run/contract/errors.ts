@@ -1,4 +1,5 @@
 import { defineErrors } from '../../common/errors/errors.ts';
+import { againWithSudo } from '../../common/os/root.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { needsOtherUser } from '../../redis/errors/reply.ts';
 
@@ -8,6 +9,8 @@ interface Unconfirmed {
   confirm: string;
   undo: string;
 }
+
+type NotPossible = { why: string } & ({ instead: string | null; needsSudo?: never } | { needsSudo: true });
 
 interface PrimaryChange {
   why: string;
@@ -43,8 +46,8 @@ export const runErrors = defineErrors({
     code: 'run/not-possible',
     exit: 3,
     when: 'The runbook can’t help here, or would do harm. Nothing was changed.',
-    say: ({ why }: { why: string; instead: string | null }) => why,
-    hint: ({ instead }: { why: string; instead: string | null }) => instead,
+    say: ({ why }: NotPossible) => why,
+    hint: (detail: NotPossible) => (detail.needsSudo ? againWithSudo : detail.instead),
   },
   primaryChanged: {
     code: 'run/primary-changed',

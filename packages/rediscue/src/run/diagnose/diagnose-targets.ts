@@ -22,6 +22,6 @@ export function noTargetError(
 ): RediscueError {
   for (const { what, why } of [...cause.notChecked.slice(0, 3), ...closed]) note?.(`Not checked: ${what}: ${why}\n`);
   const unused = cause.unused && { by: cause.unused.name, file: cause.unused.place.file, ...cause.unused.data };
-  const hasClosedFiles = !isRoot() && cause.notChecked.some(({ why }) => why.includes('EACCES'));
+  const hasClosedFiles = !isRoot() && cause.notChecked.some(({ kind }) => kind === 'closed-file');
   return errors.noTarget({ startCommand: startCommandIn(project), unused, hasClosedFiles }, { cause });
 }

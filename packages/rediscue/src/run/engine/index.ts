@@ -142,7 +142,9 @@ async function doSteps(
       const compared = await compareStart(inRun);
       seen.push(compared);
       const wrong = failure ?? (compared.harms.length > 0 ? null : await step.check(record.saved));
-      if (wrong !== null) throw new StepFailed(wrong, data, failure !== null && failure === unsaved);
+      if (typeof wrong === 'string') throw new StepFailed(wrong, data, failure !== null && failure === unsaved);
+      if (wrong !== null)
+        throw new StepFailed(`${wrong.fault}. ${wrong.advice}`, Object.assign({ fault: wrong.fault }, data), false);
       journal.write({
         event: 'done',
         step: index,

@@ -5,7 +5,6 @@ import { type FileHandle, lstat, open, readFile, readlink, rename, rm, statfs, w
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
 import { isSystemError } from '../../common/errors/system-error.ts';
-import { againWithSudo } from '../../common/os/root.ts';
 import { runErrors } from '../contract/errors.ts';
 import type { Operation } from '../plan/operation.ts';
 import type { Tools } from '../servers/tools.ts';
@@ -23,7 +22,7 @@ const temporaryOf = (path: string): string => `${path}.rediscue`;
 export const entryAt = (path: string): Promise<Stats | null> =>
   lstat(path).catch((error: unknown) => {
     if (!isSystemError(error) || error.code !== 'EACCES') return null;
-    throw runErrors.notPossible({ why: `this user may not read ${dirname(path)}`, instead: againWithSudo });
+    throw runErrors.notPossible({ why: `this user may not read ${dirname(path)}`, needsSudo: true });
   });
 
 export async function freeBytesAt(path: string): Promise<number> {

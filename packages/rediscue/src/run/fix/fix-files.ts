@@ -1,6 +1,6 @@
 import { hasConsent, type Questions } from '../../common/command/consent.ts';
 import type { Context } from '../../common/command/context.ts';
-import { errors, isRediscueError, RediscueError } from '../../common/errors/errors.ts';
+import { detailOf, errors, isRediscueError, RediscueError } from '../../common/errors/errors.ts';
 import { unifiedDiff } from '../../common/text/diff.ts';
 import { isSerious } from '../../diagnose/judge/causes/traits.ts';
 import type { Report } from '../../diagnose/report/contract.ts';
@@ -56,7 +56,8 @@ export async function fixFiles(request: FixRequest, context: Context): Promise<F
     return fixed;
   } catch (error) {
     const changed = changedSoFar(fixed);
-    if (changed === undefined || !isRediscueError(error) || error.message.includes(changed)) throw error;
+    const isSaid = detailOf(error, errors.table.cancelled)?.changed === changed;
+    if (changed === undefined || !isRediscueError(error) || isSaid) throw error;
     throw new RediscueError(error.code, error.exit, error.message, `${error.hint ?? ''}\n${changed}`.trim(), {
       cause: error,
     });

@@ -4,6 +4,7 @@ import { followPrimary, writeInRun } from '../keys/same-group.ts';
 import type {
   Behaviour,
   Description,
+  Fixable,
   Harm,
   Json,
   Loss,
@@ -27,7 +28,7 @@ export interface BoundOperation {
   save(): Promise<Json>;
   do(saved: Json, isResumed?: boolean): Promise<Result>;
   /** What is wrong afterwards; null if it worked. */
-  check(saved: Json): Promise<string | null>;
+  check(saved: Json): Promise<string | Fixable | null>;
   undo: ((saved: Json) => Promise<Result>) | null;
 }
 

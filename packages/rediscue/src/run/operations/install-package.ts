@@ -2,7 +2,7 @@ import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { z } from 'zod';
-import { againWithSudo, isRoot } from '../../common/os/root.ts';
+import { isRoot } from '../../common/os/root.ts';
 import { runProgram } from '../../common/os/run-program.ts';
 import { quoted } from '../../common/text/quoted.ts';
 import { runErrors } from '../contract/errors.ts';
@@ -78,7 +78,7 @@ export const installPackage = defineOperation('install-package', Input, {
 });
 
 function requireRoot(): void {
-  if (!isRoot()) throw runErrors.notPossible({ why: 'only root may install a package', instead: againWithSudo });
+  if (!isRoot()) throw runErrors.notPossible({ why: 'only root may install a package', needsSudo: true });
 }
 
 const refresh = {

@@ -122,13 +122,14 @@ export const writePasswords = defineOperation('write-passwords', Input, {
     const old = (source === 'own' ? [] : passwordsOf(tools, users)).map(({ password }) => password);
     const inFiles = await passwordsInFiles(tools.project, tools.target);
     const left = inFiles.find(({ password }) => password !== null && old.includes(password));
-    if (left !== undefined) return `${left.application} still has the old password. Change it by hand, and continue`;
+    const advice = 'Change it by hand, and continue';
+    if (left !== undefined) return { fault: `${left.application} still has the old password`, advice };
     if (source === null || inFiles.length === 0 || staying.length > 0) return null;
     const own = tools.target.credentials.username ?? 'default';
     if (users?.includes(own) === false) return null;
     const next = newPassword(tools, own, source);
     const isRead = inFiles.some(({ password }) => password === next);
-    return isRead ? null : 'the application does not get the new password from there. Change it by hand, and continue';
+    return isRead ? null : { fault: 'the application does not get the new password from there', advice };
   },
   undo: async ({ restart }, tools) => {
     // A .gitignore that was edited since keeps its rule, which does no harm.

@@ -40,6 +40,12 @@ export const hasUndo = ({ undo }: Pick<Description, 'undo'>): boolean => undo !=
  */
 export type State = { is: 'before' | 'after' | 'unknown' } | { is: 'changed'; what: string };
 
+/** What a check found, and how to let the run go on. The step's data keeps `fault`, for who undoes the run instead. */
+export interface Fixable {
+  fault: string;
+  advice: string;
+}
+
 /** What an operation has done, or undone. */
 export interface Result {
   /** In one sentence. */
@@ -131,7 +137,7 @@ export interface Behaviour<Input, Saved> {
   /** Why undoing it would do harm now, or null. If there is a reason, no step of the run is undone. */
   objection?(input: Input, tools: Tools): Promise<string | null>;
   /** What is wrong afterwards; null if it worked. Without it, `observe` has to answer `after`. */
-  check?(input: Input, tools: Tools, saved: Saved): Promise<string | null>;
+  check?(input: Input, tools: Tools, saved: Saved): Promise<string | Fixable | null>;
   undo?(input: Input, tools: Tools, saved: Saved): Promise<string | Result>;
 }
 

@@ -81,6 +81,8 @@ export interface Plan {
   operations: readonly Operation[];
   /** What a person should know before saying yes. */
   notes?: readonly string[];
+  /** This user probably lacks the rights for a step. A note says which. */
+  needsSudo?: boolean;
   /** Data that the run gives up, unless a value has accepted that already. `--yes` alone doesn't. */
   loss?: PlannedLoss | undefined;
   /** More notes, which the result repeats: what the run leaves out, or doesn't know. */

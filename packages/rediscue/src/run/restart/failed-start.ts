@@ -1,6 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { isRediscueError } from '../../common/errors/errors.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import { probeErrors } from '../../diagnose/sources/probes/errors.ts';
 import { readTail } from '../../diagnose/sources/probes/host/log/tail.ts';
 import { getLogs } from '../../diagnose/sources/probes/runtime/engine-api.ts';
@@ -43,7 +44,7 @@ export async function withServersReason<Result>(
     // The first error is worth more than one about its log.
     const ofLog = reasonIn(await newLines(log).catch(() => []));
     const reason = ofLog || (isSilent ? reasonIn(await outputOf(start, tools).catch(() => [])) : '');
-    if (reason === '' || error.message.includes(reason)) throw error;
+    if (reason === '' || showsValue(error.message, reason)) throw error;
     const why = `${reason}. See what helps: rediscue diagnose`;
     throw runErrors.failed({ program: `the start of ${start.server}`, why }, { cause: error });
   }

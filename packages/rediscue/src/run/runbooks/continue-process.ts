@@ -30,7 +30,10 @@ export const continueProcess = defineRunbook({
     return {
       title: `Let ${chosen.subject} continue`,
       operations: [operation({ server: chosen.subject, ...knownProcess(pid, startedAt) })],
-      ...(isOfOtherUser(pid) && { notes: [`Process ${pid} belongs to another user. ${againWithSudo}`] }),
+      ...(isOfOtherUser(pid) && {
+        needsSudo: true,
+        notes: [`Process ${pid} belongs to another user. ${againWithSudo}`],
+      }),
     };
   },
 });

@@ -61,6 +61,7 @@ export const customRunbook = (
       title: settings.what,
       operations: parts.flatMap(({ operations }) => operations),
       notes: parts.flatMap(({ notes = [] }) => notes),
+      needsSudo: parts.some(({ needsSudo }) => needsSudo),
       loss: parts.find(({ loss }) => loss)?.loss,
       logins: parts.findLast(({ logins }) => logins)?.logins,
       caveats: parts.flatMap(({ caveats = [] }) => caveats),

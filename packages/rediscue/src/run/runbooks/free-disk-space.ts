@@ -3,7 +3,7 @@ import { realpath, stat, statfs } from 'node:fs/promises';
 import { freemem } from 'node:os';
 import { dirname, join, relative, resolve } from 'node:path';
 import { isSystemError, reason } from '../../common/errors/system-error.ts';
-import { againWithSudo, usesSudo } from '../../common/os/root.ts';
+import { usesSudo } from '../../common/os/root.ts';
 import { bytes } from '../../common/text/bytes.ts';
 import { printable } from '../../common/text/printable.ts';
 import { quoted } from '../../common/text/quoted.ts';
@@ -46,7 +46,7 @@ export const freeDiskSpace = defineRunbook({
     const at = fullServer(situation);
     const folder = folderHere(at);
     if (file === undefined && at.get('data')?.writableByUs === false)
-      throw runErrors.notPossible({ why: `you may not change files in ${folder}`, instead: againWithSudo });
+      throw runErrors.notPossible({ why: `you may not change files in ${folder}`, needsSudo: true });
     const saving = await savingOf(at, situation);
     const others =
       file === undefined ? await leftoversOf(at, folder) : [await fileOf(resolve(situation.project, file), folder, at)];
@@ -135,7 +135,7 @@ async function leftoversOf(at: EndpointView, folder: string) {
   const inside = manifest === null ? null : join(folder, relative(at.get('data')?.directory ?? '', manifest));
   return leftoversIn(folder, inside).catch((error: unknown) => {
     if (!isSystemError(error)) throw error;
-    throw runErrors.notPossible({ why: `can't read ${folder}: ${reason(error)}`, instead: againWithSudo });
+    throw runErrors.notPossible({ why: `can't read ${folder}: ${reason(error)}`, needsSudo: true });
   });
 }
 

@@ -69,19 +69,21 @@ export const restartRedis = defineRunbook({
     const at = stopped ?? oneServer(situation, server, 'restart-redis');
     const { needsRoot, name } = runnerOf(at);
     // polkit may let this user do it.
-    const notes = needsRoot && !isRoot() ? [`Usually only root may start ${name}. ${againWithSudo}`] : [];
+    const needsSudo = Boolean(needsRoot) && !isRoot();
+    const notes = needsSudo ? [`Usually only root may start ${name}. ${againWithSudo}`] : [];
     if (!isDown(at)) {
       const { tools, project, target } = situation;
       const operations = [await restartOf(at, situation, waived)];
       const older = tools.server(at.subject).then((running) => olderLogins(running, project, target));
       notes.push(...(await older.catch(unlessAway([], tools))));
-      return { title: `Restart ${at.subject}`, operations, notes };
+      return { title: `Restart ${at.subject}`, operations, notes, needsSudo };
     }
     const title = `Start ${stopped ? 'your stack' : at.subject}`;
     return {
       title,
       operations: [await startOf(at, situation)],
       notes: [...notes, ...hiddenStartNotes(at), ...notesOnStart(at)],
+      needsSudo,
       caveats: bootCaveats(at),
     };
   },

@@ -83,14 +83,16 @@ async function ofPackage(at: EndpointView, own: PackageFact, situation: Situatio
   const restart = isSentinel(at)
     ? restartSentinel(at, situation.project, known)
     : await restartOf(at, situation, given, { keepsSettings: true });
+  const needsSudo = Boolean(install) && !isRoot();
   return {
     title: `Update ${at.subject} to ${to ?? installed}`,
     onlyServer: at.subject,
     operations: install ? [install, restart] : [restart],
     notes: [
-      ...(install && !isRoot() ? [`Only root may install a package. ${againWithSudo}`] : []),
+      ...(needsSudo ? [`Only root may install a package. ${againWithSudo}`] : []),
       ...updateNotes(at, upstreamOf(to ?? installed)),
     ],
+    needsSudo,
     caveats: install ? ['Other servers of this package get a new version only when you restart them.'] : [],
   };
 }

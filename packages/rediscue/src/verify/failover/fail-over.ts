@@ -118,7 +118,10 @@ export function byOperation(
         saved = await step.save();
         await step.do(saved);
       }),
-    check: () => perform((step) => step.check(saved)),
+    check: async () => {
+      const wrong = await perform((step) => step.check(saved));
+      return typeof wrong === 'string' ? wrong : (wrong?.fault ?? null);
+    },
     undo: () => perform(async (step) => void (await step.undo?.(saved))),
   };
 }

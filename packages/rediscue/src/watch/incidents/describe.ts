@@ -1,3 +1,4 @@
+import { showsValue } from '../../common/text/shown-value.ts';
 import { failedStart } from '../../diagnose/judge/causes/define.ts';
 import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
@@ -53,7 +54,8 @@ export function describe(each: Case, { diagnosis, startOf }: Situation, before: 
   // A symptom has many causes, and none is known yet.
   const named = each.isSymptom ? null : each.cause;
   const gone = root ? goneFor(root, each.servers, diagnosis) : [];
-  const others = gone.length > 1 ? gone.filter(({ subject }) => !root?.summary.includes(subject.instance)) : [];
+  const others =
+    gone.length > 1 ? gone.filter(({ subject }) => !showsValue(root?.summary ?? '', subject.instance)) : [];
   const same = others.length > 0 ? ` The same for ${others.map(({ subject }) => subject.instance).join(', ')}.` : '';
   const isStated = root !== undefined && (isPage || each.isSymptom || root.code !== each.cause) && saysAll;
   const latest = traitsOf(each.cause).isNewsIfChanged ? { summary: each.symptom, key: each.findings[0] } : null;

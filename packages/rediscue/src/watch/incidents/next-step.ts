@@ -1,6 +1,7 @@
 import { commandFor, projectsRedis, splitAdvice } from '../../common/command/printed-command.ts';
 import { listed } from '../../common/text/listed.ts';
 import { quoted } from '../../common/text/quoted.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import { readLog, type UsualStep } from '../../diagnose/judge/causes/usual-step.ts';
 import type { RootCause } from '../../diagnose/report/contract.ts';
@@ -23,7 +24,7 @@ export function nextStep(cause: Cause, servers: readonly PlannedServer[] = []): 
   const commands = usableCommands(remedy);
   const [place] = places;
   const where = place && `${place.file}${place.line === undefined ? '' : `:${place.line}`}`;
-  const what = where === undefined || title.includes(where) ? title : `${title} (${where})`;
+  const what = where === undefined || showsValue(title, where) ? title : `${title} (${where})`;
   const target = targetOf(servers, cause.target ?? null);
   if (runbook !== null) {
     const command = runbookCommand(runbook, given, target);

@@ -1,3 +1,4 @@
+import { renameValue } from '../../common/text/shown-value.ts';
 import { traitsOf } from '../../diagnose/judge/causes/traits.ts';
 import { configuredName } from '../../facts/targets/source-name.ts';
 import type { Member } from '../agent/members.ts';
@@ -10,7 +11,7 @@ export function headingOf(sentence: string, cause: string | null, hit: readonly 
   // If the server can't be reached, its address matters more than its name.
   const only = hit.length === 1 && traitsOf(cause).effect === 'writes-fail' ? hit[0]?.planned : undefined;
   const name = only && configuredName(only.target.fact);
-  const text = name ? sentence.replace(only.subject.instance, () => name) : sentence;
+  const text = name ? renameValue(sentence, only.subject.instance, name) : sentence;
   // The title needs some words, and a cut inside parentheses would leave them open.
   const cut = text.length > maxLength ? /(?<=.{40})(?:\. |(?<=\)), (?=and ))(?![^(]*\))/.exec(text) : null;
   if (cut === null) return { title: text, more: null };

@@ -1,6 +1,7 @@
 import { isRoot } from '../../common/os/root.ts';
 import { lowerFirst } from '../../common/text/letter-case.ts';
 import { numberText } from '../../common/text/number-text.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import { byHand, isInTitle, needed } from '../../diagnose/report/by-hand.ts';
 import { isRefusalShown, offeredRunbook, refusalOf, usableCommands } from '../../diagnose/report/offer.ts';
 import { firstFix } from '../../diagnose/report/same-cause.ts';
@@ -42,7 +43,7 @@ export function nextOf({ step, rootCause }: Wrong, hit: readonly Member[]): Next
   const wanted = title.replace(/:$/, '');
   // Beside a runbook's button, "Edit rediscue.yaml" would read as one more step.
   const isNamed =
-    edits.length === 0 && remedy.places.every(({ file, line, how }) => !line && !how && title.includes(file));
+    edits.length === 0 && remedy.places.every(({ file, line, how }) => !line && !how && showsValue(title, file));
   const [first, ...rest] = sentencesOf(isAsked ? question.text : wanted);
   return {
     title: first,

@@ -3,6 +3,7 @@ import { upperFirst } from '../../common/text/letter-case.ts';
 import { listed } from '../../common/text/listed.ts';
 import { numberText } from '../../common/text/number-text.ts';
 import { plural } from '../../common/text/plural.ts';
+import { showsValue } from '../../common/text/shown-value.ts';
 import { hourMs, minuteMs, weekMs } from '../../common/time/duration.ts';
 import { alertRules } from '../../diagnose/judge/causes/alerts/index.ts';
 import { isUnnamed } from '../clients/group.ts';
@@ -127,7 +128,7 @@ function why(known: ReportInput): string[] {
   const { incident, witnessed } = known;
   if (storyIn(incident) !== null) return [...whyOfStory(known), ...beforeIt(known)];
   const places = (witnessed?.where ?? [])
-    .filter((each) => !witnessed?.summary.includes(each))
+    .filter((each) => !showsValue(witnessed?.summary ?? '', each))
     .slice(0, 3)
     .map((each) => `\`${each}\``);
   const at = places.length === 0 ? '' : ` See ${listed(places)}.`;

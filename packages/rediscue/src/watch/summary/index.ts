@@ -1,3 +1,4 @@
+import { showsValue } from '../../common/text/shown-value.ts';
 import type { Member } from '../agent/members.ts';
 import type { ListedGroup } from '../servers/contract.ts';
 import { type Rates, usageOf } from '../servers/usage.ts';
@@ -38,7 +39,8 @@ export function groupSummary(
 ): GroupSummary {
   const [worst] = servers;
   const isOfServer = worst !== undefined && state !== 'healthy' && worst.state === state;
-  const where = isOfServer && servers.length > 1 && !worst.says.includes(worst.instance) ? `${worst.instance}: ` : '';
+  const where =
+    isOfServer && servers.length > 1 && !showsValue(worst.says, worst.instance) ? `${worst.instance}: ` : '';
   const own = new Set(servers.map(({ instance }) => instance));
   const monitored = members.flatMap(({ last }) => last?.monitored ?? []).find(({ address }) => own.has(address));
   return {

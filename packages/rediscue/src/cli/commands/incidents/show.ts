@@ -1,5 +1,6 @@
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { listed } from '../../../common/text/listed.ts';
+import { showsValue } from '../../../common/text/shown-value.ts';
 import { duration } from '../../../common/time/duration.ts';
 import { dayAndTime } from '../../../common/time/local-time.ts';
 import { endpointsOf } from '../../../diagnose/report/endpoint-facts.ts';
@@ -59,7 +60,7 @@ export const unclearText = ({ sentence, why }: Unclear): string =>
 /** The servers that aren't probed, unless an alert already says so. */
 export function unwatchedText(servers: readonly { instance: string; why: string }[], wrong: readonly Wrong[]): string {
   return [...Map.groupBy(servers, ({ why }) => why)]
-    .filter(([why]) => !wrong.some(({ headline }) => headline.includes(why)))
+    .filter(([why]) => !wrong.some(({ headline }) => showsValue(headline, why)))
     .map(([why, alike]) => `? ${clean(unwatchedSentence(alike))}: ${why}.\n`)
     .join('');
 }

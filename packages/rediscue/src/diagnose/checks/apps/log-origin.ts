@@ -3,6 +3,7 @@
 import { isIpAddress } from '../../../common/network/address.ts';
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
 import type { LogEnvironments } from '../../../facts/apps/app.ts';
+import { targetPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { Fact } from '../../../facts/index.ts';
 import { hasRealHost } from '../../../facts/targets/real-host.ts';
 import type { ErrorRow } from '../../../redis/errors/row.ts';
@@ -57,7 +58,9 @@ function inOrigin(plan: Plan, origin: LogOrigin | null): Plan {
   const log = { ...plan.app.log, logEnvironments: environments, mayPingLogged: false };
   if (targets === undefined) return { ...plan, app: { ...plan.app, log } };
   const why = 'the log seems to be from another environment';
-  const leftOut = plan.targets.filter((each) => !targets.includes(each)).map(({ fact }) => ({ what: fact.name, why }));
+  const leftOut = plan.targets
+    .filter((each) => !targets.includes(each))
+    .map(({ fact }) => ({ ...targetPart(fact.name), why }));
   const app = { ...appElsewhere(plan.request, plan.sources), log };
   return { ...plan, targets, app, notChecked: [...plan.notChecked, ...leftOut] };
 }
@@ -75,7 +78,7 @@ async function withTemplates(plan: Plan, here: ThisMachine): Promise<Plan> {
   if (isSetHere) return { ...plan, app: { ...app, log } };
   // Nobody has set a Redis for this machine, so the client's default says nothing about the log.
   const why = 'the log seems to be from a deployment';
-  const notChecked = [...plan.notChecked, ...plan.targets.map(({ fact }) => ({ what: fact.name, why }))];
+  const notChecked = [...plan.notChecked, ...plan.targets.map(({ fact }) => ({ ...targetPart(fact.name), why }))];
   return { ...plan, targets: [], app: { ...appElsewhere(request, sources), log }, notChecked, isLast: true };
 }
 

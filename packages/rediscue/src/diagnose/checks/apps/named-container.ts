@@ -27,7 +27,7 @@ export async function logOf(
     if (!(error instanceof EngineUnavailable)) throw error;
     return {
       said: null,
-      notChecked: [{ what: logPart('one', `the container ${found.container.entry.name}`), why: error.message }],
+      notChecked: [{ ...logPart(`the container ${found.container.entry.name}`), why: error.message }],
     };
   }
 }

@@ -1,5 +1,6 @@
 import type { Sides } from '../../../facts/apps/found-settings.ts';
 import type { FilePlace, ProbeName } from '../../../facts/index.ts';
+import type { QueueName } from '../../../facts/queues/queue-names.ts';
 import type { Action, Edit } from '../actions/action.ts';
 import { type CauseCode, catalogue, type Family } from './catalogue.ts';
 import { withAppSymptoms } from './symptoms.ts';
@@ -74,6 +75,10 @@ export interface Finding {
   summary: string;
   /** Link of the chain: why the next symptom follows from this, or what shows it. Defaults to the summary. */
   why?: string;
+  /** The line of an app's log that its link of the chain quotes. */
+  quote?: string;
+  /** The queue that it is about. */
+  queue?: QueueName;
   /** The facts that prove it. At least one. */
   evidence: readonly Citation[];
   /**

@@ -1,11 +1,9 @@
 // What a server's queues show: jobs that wait, while none runs and none leaves.
 import { isBlockingPop } from '../../../common/redis/blocking-commands.ts';
-import { cut } from '../../../common/text/cut.ts';
-import { clean } from '../../../common/text/layout.ts';
 import { plural } from '../../../common/text/plural.ts';
 import { duration, minuteMs } from '../../../common/time/duration.ts';
 import type { Link } from '../../../facts/diagnosis/link.ts';
-import { type QueueLibrary, queueLabel } from '../../../facts/queues/queue-names.ts';
+import { type QueueLibrary, shortQueueLabel } from '../../../facts/queues/queue-names.ts';
 import type { Queue } from '../../../facts/queues/queues.ts';
 import { mayBeStalled, overdueMs } from '../../../facts/queues/waiting-jobs.ts';
 import { type Client, clientsAt } from '../causes/app/app-clients.ts';
@@ -176,15 +174,12 @@ export function stallsOf(project: ProjectView): Stall[] {
   return stalls;
 }
 
-/** A server's text, fit for the first line. */
-const labelOf = (queue: Queue): string => cut(clean(queueLabel(queue)), 40);
-
 /** `25 jobs wait in mail, oldest 20 min` */
 function quoteOf({ queue, database, isElsewhere }: Stall): string {
   const { waiting, oldestMs } = queue;
   const jobs = waiting === null ? 'jobs wait' : plural(waiting, 'job waits', 'jobs wait');
   const age = oldestMs === null || oldestMs < 1000 ? '' : `, oldest ${duration(oldestMs)}`;
-  return `${jobs} in ${labelOf(queue)}${isElsewhere ? ` (database ${database})` : ''}${age}`;
+  return `${jobs} in ${shortQueueLabel(queue)}${isElsewhere ? ` (database ${database})` : ''}${age}`;
 }
 
 /** One link for each of the first queues whose jobs nobody takes. */
@@ -205,6 +200,6 @@ export const byQueue = (project: ProjectView): Link[] =>
         ...(isFailing ? { state: 'fails', reason: 'jobs-overdue' } : { state: 'unknown', reason: 'jobs-wait' }),
         at: new Date(project.nowMs).toISOString(),
         quote: quoteOf(stall),
-        queue: { name: labelOf(queue), database, waiting: queue.waiting },
+        queue: { name: shortQueueLabel(queue), database, waiting: queue.waiting },
       };
     });

@@ -1,4 +1,5 @@
 import { isOwnMachine } from '../../../common/network/own-machine.ts';
+import { accessPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { shellLine } from '../actions/shell.ts';
 import { clientOf } from '../causes/cloud/clients/index.ts';
@@ -19,7 +20,7 @@ export function outsiders(project: ProjectView): NotChecked[] {
         : `${service.name} is configured to use it, and may still reach it`;
     return [
       {
-        what: `${name} from here`,
+        ...accessPart(name, 'from here'),
         why:
           `${whereIs(outside)}. It did not answer this machine, which is probably outside that network; ${who}. ` +
           (publicAddress(outside) ??

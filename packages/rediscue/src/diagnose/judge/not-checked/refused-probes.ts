@@ -1,4 +1,4 @@
-import { otherUserAdvice, probePart } from '../../../facts/diagnosis/not-checked.ts';
+import { otherUserAdvice } from '../../../facts/diagnosis/not-checked.ts';
 import type { AskedProbe, NotChecked, ProbeName } from '../../../facts/index.ts';
 import { kindText } from '../../../facts/servers/server-kind.ts';
 import { managedBy } from '../causes/cloud/managed.ts';
@@ -37,14 +37,24 @@ export function unseen(project: ProjectView, causes: readonly Cause[]): NotCheck
         const blind = causes.filter((cause) => cause.needs.includes(probe)).map((cause) => cause.code);
         if (blind.length === 0) continue;
         const some = blind.slice(0, 3).join(', ') + (blind.length > 3 ? ` and ${blind.length - 3} more` : '');
-        notes.push({ what: `${probePart(probe, endpoint.subject)}: ${some}`, why });
+        const what = `${probe} of ${endpoint.subject}: ${some}`;
+        notes.push({ what, why, ...(lacksRight(endpoint, probe) && { deniedProbe: probe }) });
       }
   return notes;
 }
 
+function lacksRight(endpoint: EndpointView, probe: AskedProbe): boolean {
+  const { state, reply = '' } = answerOf(endpoint, probe) ?? {};
+  return state === 'refused' && reply.includes('NOPERM') && managedBy(endpoint.target) === null;
+}
+
+type Answer = { state?: string; reply?: string; afterMs?: number; why?: string } | undefined;
+
+const answerOf = (endpoint: EndpointView, probe: AskedProbe): Answer => endpoint.get(probe) as Answer;
+
 /** Only a server's refusal can be a matter of rights. */
 function whyUnseen(endpoint: EndpointView, probe: AskedProbe, grant: string): string | null {
-  const data = endpoint.get(probe) as { state?: string; reply?: string; afterMs?: number; why?: string } | undefined;
+  const data = answerOf(endpoint, probe);
   switch (data?.state) {
     case 'refused':
       return `the server refused: ${data.reply}. ${rightsHint(endpoint, grant)}`;

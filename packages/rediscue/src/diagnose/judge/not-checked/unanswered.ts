@@ -1,5 +1,6 @@
 import { type Address, addressText } from '../../../common/network/address.ts';
 import { milliseconds } from '../../../common/text/layout.ts';
+import { targetPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { Facts, NotChecked } from '../../../facts/index.ts';
 import { neverAnswered, stoppedAnswering } from '../../../facts/servers/timeouts.ts';
 import { endpointAt, isSentinel } from '../causes/live/index.ts';
@@ -20,7 +21,7 @@ export function unanswered(project: ProjectView, facts: Facts): Unanswered[] {
     .filter((target) => target.declared !== undefined && wasLookedAt(target) && !isSwitchedOff(target))
     .flatMap((target) => {
       const why = outOfTime(target, facts) ?? withoutAnswer(target);
-      return why === null ? [] : [{ target: target.name, note: { what: target.name, why } }];
+      return why === null ? [] : [{ target: target.name, note: { ...targetPart(target.name), why } }];
     });
 }
 

@@ -7,7 +7,7 @@ import {
   hasHiddenReplies,
 } from '../../../facts/apps/connection-state.ts';
 import type { ObservedFact } from '../../../facts/apps/observed.ts';
-import { appParts, failsThere, unreadLogNote } from '../../../facts/diagnosis/not-checked.ts';
+import { appParts, unreadLogNote } from '../../../facts/diagnosis/not-checked.ts';
 import type { NotChecked } from '../../../facts/index.ts';
 import { printedError } from '../app-state.ts';
 import { stateOf } from '../causes/app/health-checks.ts';
@@ -15,7 +15,7 @@ import { addressOf, sentences, settingOf } from '../causes/app/logged-words.ts';
 import { attemptsOf, isInCode, observedOf } from '../causes/app/watched/attempts.ts';
 import { otherFailure, requestFailures } from '../causes/app/watched/tally.ts';
 import { placeText } from '../causes/declared/places.ts';
-import type { ProjectView } from '../causes/view.ts';
+import type { ProjectView, TargetView } from '../causes/view.ts';
 
 /** The things that watching an app didn't show, and how to check them. `isUnknown`: it neither worked nor failed. */
 export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecked[] {
@@ -36,13 +36,15 @@ export function unseenOfApp(project: ProjectView, isUnknown: boolean): NotChecke
       : []),
     ...(limits === null ? [] : [{ what: appParts.connections, why: limits }]),
     ...(observed.unreadLogs ?? []).map(unreadLogNote),
-    ...unused.map((target) => ({
-      what: settingOf(target) ?? target.name,
-      why: `your app didn't connect to ${addressOf(target)} while it was watched${
-        stateOf(target) === 'failing' ? failsThere : ''
-      }`,
-    })),
+    ...unused.map(unusedNote),
   ];
+}
+
+function unusedNote(target: TargetView): NotChecked {
+  const what = settingOf(target) ?? target.name;
+  const why = `your app didn't connect to ${addressOf(target)} while it was watched`;
+  if (stateOf(target) !== 'failing') return { what, why };
+  return { what, why: `${why}, and Redis doesn't work there`, kind: 'failing-unused' };
 }
 
 /** The app that does the work is not the process that was watched. */

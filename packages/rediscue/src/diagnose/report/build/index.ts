@@ -44,9 +44,11 @@ export function toReport(
     chain: chain.map((link) => ({
       code: link.cause.code,
       why: link.found.why === undefined ? summaryOf(link) : named(link.found.why),
+      ...(link.found.quote !== undefined && { quote: link.found.quote }),
       evidence: link.evidence,
     })),
     evidence: finding.evidence,
+    ...(finding.found.queue && { queue: { name: finding.found.queue.name, group: finding.found.queue.group } }),
     ...(finding.found.isUrgent && { isUrgent: true as const }),
     ...(finding.found.likely && { likely: [...finding.found.likely] }),
     ...(finding.found.sides && { sides: finding.found.sides }),

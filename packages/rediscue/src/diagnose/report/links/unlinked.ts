@@ -5,7 +5,7 @@ import { errorsIn } from '../../../facts/apps/app-entry.ts';
 import { isSetUpCommand } from '../../../facts/apps/connection-state.ts';
 import type { RunningAppsFact } from '../../../facts/apps/running-apps.ts';
 import type { AppError, SurveyedApp } from '../../../facts/apps/surveyed-app.ts';
-import { isAboutLog, runningAppPart } from '../../../facts/diagnosis/not-checked.ts';
+import { runningAppPart } from '../../../facts/diagnosis/not-checked.ts';
 import { yourApp } from '../../../facts/diagnosis/subjects.ts';
 import type { AppLogFact, HostedLogsFact } from '../../../facts/index.ts';
 import type { Report } from '../contract.ts';
@@ -107,7 +107,7 @@ function cellsOf(report: Report): Cells {
   if (logs?.length) return { seen: ofLogs(logs) };
   if (log) return { seen: ofLogs([log]) };
   if (dataOf(report, 'appPods') !== undefined) {
-    const unread = report.notChecked.find(isAboutLog);
+    const unread = report.notChecked.find(({ kind }) => kind === 'log' || kind === 'namespace-logs');
     return { seen: `not seen: its log was not read${unread ? `, because ${unread.why}` : ''}` };
   }
   const running = dataOf(report, 'runningApps') as RunningAppsFact | undefined;

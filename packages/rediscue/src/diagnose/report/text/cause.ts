@@ -2,6 +2,7 @@ import { splitAdvice } from '../../../common/command/printed-command.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { lowerFirst } from '../../../common/text/letter-case.ts';
 import type { Paint } from '../../../common/text/paint.ts';
+import { showsValue } from '../../../common/text/shown-value.ts';
 import { byHand, isInTitle, needed, notesOf } from '../by-hand.ts';
 import type { Report, RootCause } from '../contract.ts';
 import { setIn } from '../declared-at.ts';
@@ -77,7 +78,7 @@ export function otherwise(report: Report, root: RootCause, options: RenderOption
 
 /** Names the target, if there are several, and neither a place nor the sentence says which one it is. */
 function onTarget({ targets, evidence }: Report, { target, summary, evidence: ids, where }: RootCause): string | null {
-  const isNamed = evidence.some(({ id, subject }) => ids.includes(id) && summary.includes(subject));
+  const isNamed = evidence.some(({ id, subject }) => ids.includes(id) && showsValue(summary, subject));
   return targets.length > 1 && target !== null && where.length === 0 && !isNamed ? `Target: ${target}` : null;
 }
 

@@ -1,8 +1,10 @@
 // For a tired person: who fails, why, and one step. Everything else comes with `-v`.
+
 import { needsSudo } from '../../../common/os/root.ts';
 import { clean, wrap } from '../../../common/text/layout.ts';
 import { upperFirst } from '../../../common/text/letter-case.ts';
 import type { Paint } from '../../../common/text/paint.ts';
+import { showsValue } from '../../../common/text/shown-value.ts';
 import { isAboutApp } from '../../../facts/diagnosis/not-checked.ts';
 import { yourApp } from '../../../facts/diagnosis/subjects.ts';
 import { isSerious, traitsOf } from '../../judge/causes/traits.ts';
@@ -145,7 +147,7 @@ export function firstScreen(report: Report, options: RenderOptions, paint: Paint
   const isAnswer = report.status === 'unknown' || isUnexplained(report);
   // A warning may have the reason already.
   const isNew = ({ why }: Report['notChecked'][number]) =>
-    !report.rootCauses.some(({ summary }) => summary.includes(why));
+    !report.rootCauses.some(({ summary }) => showsValue(summary, why));
   const reasons = isAnswer ? reasonsOf(report).filter(isNew).slice(0, maxReasons) : [];
   const isAcute = causes.some(isHappening);
   const allHarm = notableHarm(report, codesOf([...causes, ...warnings, ...beside])).filter(
@@ -213,6 +215,6 @@ const asSentences = (clause: string): string => upperFirst(clause).replace(/\.?$
 function reasonsOf(report: Report): Report['notChecked'] {
   const { targets, notChecked } = report;
   if (isAppUnknown(report)) return notChecked.filter(isAboutApp);
-  const own = notChecked.filter(({ what }) => targets.some(({ name }) => what.includes(name)));
+  const own = notChecked.filter(({ target }) => targets.some(({ name }) => name === target));
   return own.length > 0 ? own : notChecked;
 }

@@ -1,6 +1,6 @@
 import { upperFirst } from '../../../common/text/letter-case.ts';
 import { plural } from '../../../common/text/plural.ts';
-import { deniedProbe, isAboutAllLogs, newContainerPart } from '../../../facts/diagnosis/not-checked.ts';
+import { newContainerPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { Report } from '../contract.ts';
 
 const names: Readonly<Record<string, string>> = {
@@ -14,9 +14,9 @@ const names: Readonly<Record<string, string>> = {
 
 /** What could not be checked, in short. All that the user may not ask, on however many servers, is one sentence. */
 export function uncheckedSentences(notes: Report['notChecked']): string[] {
-  const denied = notes.flatMap((note) => deniedProbe(note) ?? []);
+  const denied = notes.flatMap(({ deniedProbe }) => deniedProbe ?? []);
   const parts = [...new Set(denied.map((probe) => names[probe] ?? probe))];
-  const named = notes.filter((note) => note.what === newContainerPart || isAboutAllLogs(note));
+  const named = notes.filter(({ what, kind }) => what === newContainerPart || kind === 'namespace-logs');
   const others = notes.length - denied.length - named.length;
   const isBesideOthers = parts.length + named.length > 0;
   return [

@@ -1,5 +1,6 @@
 import { clean, place, plural, wrap } from '../../../common/text/layout.ts';
 import type { Paint } from '../../../common/text/paint.ts';
+import { showsValue } from '../../../common/text/shown-value.ts';
 import type { Report } from '../contract.ts';
 import type { RenderOptions } from '../options.ts';
 import { type CauseItem, firstFix } from '../same-cause.ts';
@@ -9,7 +10,7 @@ import { sidesText } from './sides.ts';
 
 function problemOf({ root, others }: CauseItem): string {
   const [first] = root.where;
-  const at = first === undefined || root.summary.includes(first.file) ? '' : ` (${clean(place(first))})`;
+  const at = first === undefined || showsValue(root.summary, first.file) ? '' : ` (${clean(place(first))})`;
   const more = others.length === 0 ? '' : ` (The same in ${plural(others.length, 'more place')}.)`;
   return `${clean(root.summary).replace(/\.?$/, `${at}.`)}${more}`;
 }

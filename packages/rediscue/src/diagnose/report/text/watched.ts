@@ -10,7 +10,7 @@ import {
   hasHiddenReplies,
 } from '../../../facts/apps/connection-state.ts';
 import type { ConnectionResult, ObservedConnection, ObservedFact } from '../../../facts/apps/observed.ts';
-import { failsThere, unreadLogNote } from '../../../facts/diagnosis/not-checked.ts';
+import { unreadLogNote } from '../../../facts/diagnosis/not-checked.ts';
 import type { Report } from '../contract.ts';
 import type { RenderOptions } from '../options.ts';
 
@@ -79,7 +79,7 @@ export function watchedApp(report: Report, { width, verbose }: RenderOptions): s
   const line = (row: string[]) =>
     row.map((cell, column) => (widths[column] ? cell.padEnd(widths[column] + 3) : cell)).join('');
   const doubts = [
-    ...report.notChecked.filter(({ why }) => why.endsWith(failsThere)),
+    ...report.notChecked.filter(({ kind }) => kind === 'failing-unused'),
     ...(observed.unreadLogs ?? []).map(unreadLogNote),
   ];
   return [

@@ -33,7 +33,7 @@ export const announcements: Announcements = (endpoint, target, context) => {
     const listing = context.get('cluster', endpoint.subject, name);
     if (listing?.state === 'refused' && needsOtherUser(listing.reply) && endpoint.announcedBy === undefined)
       context.skip(
-        `other cluster nodes of ${name}`,
+        { what: `other cluster nodes of ${name}`, target: name },
         `the user may not list them. ${otherUserAdvice('+cluster|info +cluster|nodes')}`,
       );
     const replication = ofReplication(value('role'), value('info'));

@@ -1,6 +1,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { isRoot, needsSudo } from '../../../common/os/root.ts';
 import { signalWithin } from '../../../common/time/deadline.ts';
+import type { Part } from '../../../facts/diagnosis/not-checked.ts';
 import { factWithoutTokens } from '../../../facts/diagnosis/without-tokens.ts';
 import type { AppLogFact, Fact, FactData, NotChecked, ProbeName } from '../../../facts/index.ts';
 import type { KnownQueues } from '../../../facts/queues/queues.ts';
@@ -166,8 +167,9 @@ export class ProbeContext {
   }
 
   /** Records what could not be checked, and which access would help. */
-  skip(what: string, why: string): void {
-    if (!this.notChecked.some((entry) => entry.what === what && entry.why === why)) this.notChecked.push({ what, why });
+  skip(part: string | Part, why: string): void {
+    const note = typeof part === 'string' ? { what: part, why } : { ...part, why };
+    if (!this.notChecked.some((entry) => entry.what === note.what && entry.why === why)) this.notChecked.push(note);
   }
 
   /** Takes that back: it was checked in another way. */

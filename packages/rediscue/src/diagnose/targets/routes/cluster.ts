@@ -1,3 +1,4 @@
+import { accessPart, targetPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { Endpoint, Target } from '../../../redis/target/types.ts';
 import type { DeclaredTarget } from '../../sources/files/project/index.ts';
 import type { ProbeContext } from '../../sources/probes/context.ts';
@@ -35,7 +36,7 @@ export async function clusterRoutes(
   cluster.recordApps(target, declared, entries[0]?.subject ?? name, context);
   if (isOutside) {
     context.skip(
-      name,
+      targetPart(name),
       "it is outside the cluster, and a check from here can't show what a pod gets. To check the server itself, " +
         'run `rediscue diagnose` with its URL',
     );
@@ -43,7 +44,7 @@ export async function clusterRoutes(
   }
   if (!isLoginKnown)
     context.skip(
-      `${name} as ${declared?.consumers[0]?.name ?? 'the application'}`,
+      accessPart(name, `as ${declared?.consumers[0]?.name ?? 'the application'}`),
       `${lacksFile ? 'its TLS files' : 'its password'} could not be read` +
         (cluster.secretsRefusal === null ? '' : `, because ${cluster.secretsRefusal}`),
     );

@@ -1,4 +1,5 @@
 import { isHostOfContainers, isOwnMachine } from '../../../common/network/own-machine.ts';
+import { accessPart } from '../../../facts/diagnosis/not-checked.ts';
 import type { ConsumerFact } from '../../../facts/index.ts';
 import type { Endpoint } from '../../../redis/target/types.ts';
 import type { DeclaredTarget } from '../../sources/files/project/index.ts';
@@ -26,12 +27,12 @@ export async function routeTo(
   const { runs, hostNetwork, target, server } = declared;
   const [entry] = entries;
   if (!isLive(declared)) {
-    context.skip(`${target.fact.name} as ${nameOf(declared)}`, whereElse(declared));
+    context.skip(accessPart(target.fact.name, `as ${nameOf(declared)}`), whereElse(declared));
     return 'not';
   }
   if (declared.isLoginUnknown) {
     context.skip(
-      `${target.fact.name} as ${declared.consumers[0]?.name ?? 'the application'}`,
+      accessPart(target.fact.name, `as ${declared.consumers[0]?.name ?? 'the application'}`),
       'its password is not in a file that can be read here. Run `rediscue diagnose` with the URL, and set ' +
         'REDIS_PASSWORD',
     );
@@ -73,7 +74,7 @@ export async function routeTo(
     context.options.environment,
   );
   context.skip(
-    `${target.fact.name} as ${nameOf(declared)}`,
+    accessPart(target.fact.name, `as ${nameOf(declared)}`),
     `no Docker or Podman answers here, and the port is not published${advice ? `. ${advice}` : ''}`,
   );
   return 'not';
@@ -90,7 +91,7 @@ async function skipsAddressOfService(
   if (addressOfService === undefined || entry === undefined || (server !== null && !hostNetwork)) return false;
   if ((await import('../../sources/probes/machine.ts')).isAttachedTo(entry.host)) return false;
   context.skip(
-    `${target.fact.name} as ${nameOf(declared)}`,
+    accessPart(target.fact.name, `as ${nameOf(declared)}`),
     `${entry.host} is the address of \`${addressOfService}\` in a compose network, which this machine isn't in. ` +
       'On the host, use a published port. If that network is routed to here, run this with the URL',
   );
@@ -134,7 +135,7 @@ export function skipPlace(declared: DeclaredTarget | null, context: ProbeContext
   if (declared === null) return;
   if (declared.target.fact.path !== null) {
     context.skip(
-      `${declared.target.fact.name} as ${nameOf(declared)}`,
+      accessPart(declared.target.fact.name, `as ${nameOf(declared)}`),
       'the socket has that path only inside the container',
     );
     return;
@@ -144,7 +145,7 @@ export function skipPlace(declared: DeclaredTarget | null, context: ProbeContext
     ? `${nameOf(declared)} runs in a container, where ${host} is the container itself`
     : `${host} is in a container network, and its port is not published on this machine`;
   context.skip(
-    `${declared.target.fact.name} from here`,
+    accessPart(declared.target.fact.name, 'from here'),
     `${why}. Run this as root on the machine that runs the containers, to check it from inside the application's ` +
       'container',
   );

@@ -1,7 +1,7 @@
 import type { Context } from '../../../common/command/context.ts';
 import { splitAdvice } from '../../../common/command/printed-command.ts';
-import { isRediscueError } from '../../../common/errors/errors.ts';
-import { againWithSudo, isRoot, usesSudo } from '../../../common/os/root.ts';
+import { detailOf, isRediscueError } from '../../../common/errors/errors.ts';
+import { isRoot, usesSudo } from '../../../common/os/root.ts';
 import { serverContainer } from '../../../diagnose/judge/causes/live/containers.ts';
 import type { EndpointView } from '../../../diagnose/judge/causes/view.ts';
 import type { Offer, RootCause } from '../../../diagnose/report/contract.ts';
@@ -50,12 +50,12 @@ export async function checkOffer(
       root.target,
     );
     // A plan that was made with sudo says nothing about one without it.
-    const needsSudo = isRoot() ? usesSudo() : plan.notes?.some((note) => note.includes(againWithSudo));
+    const needsSudo = isRoot() ? usesSudo() : plan.needsSudo;
     return answer({ state: 'possible', ...(needsSudo && { needsSudo }) });
   } catch (error) {
     if (!isRediscueError(error) || !refusals.includes(error.code)) return answer({ state: 'unchecked' });
     // Root may see what this user doesn't.
-    if (!isRoot() && (fix.usesSudo || error.hint?.includes(againWithSudo)))
+    if (!isRoot() && (fix.usesSudo || detailOf(error, notPossible)?.needsSudo))
       return answer({ state: 'unchecked', needsSudo: true });
     // Whoever reads this has just run the diagnosis.
     const hint = splitAdvice(error.hint ?? '').command === 'rediscue diagnose' ? null : error.hint;

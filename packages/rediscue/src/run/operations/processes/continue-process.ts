@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { statOf } from '../../../common/os/proc.ts';
-import { againWithSudo } from '../../../common/os/root.ts';
 import { until } from '../../../common/time/wait.ts';
 import { runErrors } from '../../contract/errors.ts';
 import { defineOperation, losesNothing } from '../../plan/operation.ts';
@@ -47,7 +46,7 @@ function send(pid: number, signal: NodeJS.Signals): void {
     if ((error as NodeJS.ErrnoException).code !== 'EPERM') throw error;
     throw runErrors.notPossible({
       why: `process ${pid} belongs to another user, so only that user or root can signal it`,
-      instead: againWithSudo,
+      needsSudo: true,
     });
   }
 }

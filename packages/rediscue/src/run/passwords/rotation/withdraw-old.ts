@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { clientHost } from '../../../common/network/address.ts';
-import type { Result } from '../../plan/operation.ts';
+import type { Fixable, Result } from '../../plan/operation.ts';
 import type { RunServers } from '../../servers/server.ts';
 import type { Tools } from '../../servers/tools.ts';
 import { connectionsOf, type Mark, savedMark } from '../../servers/user-connections.ts';
@@ -62,7 +62,7 @@ export async function withdrawOld(given: WithdrawalRequest, group: RunServers, t
     const awaited = { marks, ...late, needsClient: given.needsClient && !closesOlder };
     const { older, isLonely } = await waitForClients(group, users, awaited, until, strangers, tools);
     if (older.length > 0) return refused.length > 0 ? refusedBy(refused) : notBack(older);
-    if (isLonely) return stopped(`no client of ${usersText(users)} has connected yet, so both passwords are valid`, {});
+    if (isLonely) return noClient(users);
     const blocked = await unsavedStop(given, group, tools);
     if (blocked !== null) return blocked;
     tools.progress('Closing older connections, and watching who comes back');
@@ -111,11 +111,16 @@ async function connectionsFrom(
   return { late, gone };
 }
 
-const stopped = (failure: string, seen: Partial<TrialResult>): Result => ({
+const stopped = (failure: string, seen: Partial<TrialResult> | Pick<Fixable, 'fault'>): Result => ({
   text: '',
   failure,
   data: { ...nobody, ...seen },
 });
+
+function noClient(users: readonly string[]): Result {
+  const fault = `no client of ${usersText(users)} has connected yet`;
+  return stopped(`${fault}, so both passwords are valid`, { fault });
+}
 
 const refusedBy = (hosts: readonly string[]): Result =>
   stopped(

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { inTemporaryFolder } from '../../../common/files/temporary-folder.ts';
-import { againWithSudo, isRoot } from '../../../common/os/root.ts';
+import { isRoot } from '../../../common/os/root.ts';
 import { type DataNames, defaultNames } from '../../../data/backup/restore/data-folder.ts';
 import { shellLine } from '../../../diagnose/judge/actions/shell.ts';
 import { dataAtStart, lockedReplicaNotes, unaskedNotes } from '../../../diagnose/judge/causes/fixes/full-replicas.ts';
@@ -158,7 +158,7 @@ export const repairing = (at: EndpointView, { container, ...input }: RepairInput
 export function refuseClosedData(at: EndpointView): void {
   const isClosed = isRootsData(at) || (runnerOf(at).needsRoot && at.get('data') === undefined);
   if (isClosed && !isRoot())
-    throw runErrors.notPossible({ why: `this user may not use the files of ${at.subject}`, instead: againWithSudo });
+    throw runErrors.notPossible({ why: `this user may not use the files of ${at.subject}`, needsSudo: true });
 }
 
 /** Starts a server as its files say. None if they don't. `copied`: the replica whose data these files have. */

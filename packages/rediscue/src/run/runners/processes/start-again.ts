@@ -6,7 +6,6 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isSystemError, reason } from '../../../common/errors/system-error.ts';
 import { writeWhole } from '../../../common/files/whole-file.ts';
 import { argumentsOf, linkOf, procPath, statOf, statusOf } from '../../../common/os/proc.ts';
-import { againWithSudo } from '../../../common/os/root.ts';
 import { spawn } from '../../../common/os/spawn.ts';
 import { knownDirectives } from '../../../common/redis/known-directives.ts';
 import { fromArgument, isExplained } from '../../../diagnose/judge/causes/config/server-start.ts';
@@ -78,7 +77,7 @@ export async function readStart(
   if (executable === null || folder === null || status === null || status.uid === null || status.gid === null)
     throw runErrors.notPossible({
       why: `how process ${pid} was started can't be seen`,
-      instead: againWithSudo,
+      needsSudo: true,
     });
   const { from, conf } = file === null ? { from: folder, conf: null } : await readConf(file, folder);
   const lines =

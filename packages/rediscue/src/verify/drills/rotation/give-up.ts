@@ -6,6 +6,7 @@ import type { RunRecord } from '../../../run/journal/records.ts';
 import type { Edit } from '../../../run/passwords/rotation/saved-by-hand.ts';
 import type { TrialResult } from '../../../run/passwords/rotation/withdraw-old.ts';
 import { together } from '../../../run/passwords/rotation/words.ts';
+import type { Fixable } from '../../../run/plan/operation.ts';
 import { drillErrors } from '../errors.ts';
 
 /**
@@ -14,16 +15,14 @@ import { drillErrors } from '../errors.ts';
  */
 export function whyStopped({ steps, why }: RunRecord): string | null {
   const data = steps.find(({ state }) => state === 'failed')?.data ?? {};
-  const { edits = [], refused = [], older = [] } = data as Partial<TrialResult & { edits: Edit[] }>;
+  const { edits = [], refused = [], older = [], fault } = data as Partial<TrialResult & Fixable & { edits: Edit[] }>;
   if (edits.length > 0) {
     const places = new Set(edits.map(({ server, file }) => `${server} can't save a new password in ${file}.`));
     return `${[...places].join(' ')} For a real change, \`rediscue acl rotate\` says what to edit`;
   }
   if (refused.length > 0) return `${together(refused)} kept using the old password`;
   if (older.length > 0) return `${together(older)} didn't connect again`;
-  return (
-    why?.replace(/(\. Change it by hand)?, and continue( the run)?|, so both passwords are valid|\.$/g, '') ?? null
-  );
+  return fault ?? why?.replace(/\.$/, '') ?? null;
 }
 
 /** Returns the harm that the guard saw afterwards. Throws `drill/failed` if a part of the change stays. */

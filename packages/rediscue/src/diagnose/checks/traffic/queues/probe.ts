@@ -59,7 +59,8 @@ export async function probeQueues(
   const own = withEarlierReading(await reader.read(info, async () => known), earlier, Date.now());
   if (reader.isCutShort) {
     const why = 'the server refuses scripts, so they would take too many commands. `rediscue top` reads them';
-    context.skip(`the queues of ${server.target.fact.name}`, why);
+    const { name } = server.target.fact;
+    context.skip({ what: `the queues of ${name}`, target: name }, why);
     return { state: 'not-asked', why };
   }
   const queues = withOthers(

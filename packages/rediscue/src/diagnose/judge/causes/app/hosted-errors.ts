@@ -137,6 +137,7 @@ export function hostedFinding(error: HostedError): CauseFinding {
     severity,
     summary: sentences(summaryOf(error), evidence),
     why: `the application logged ${eventText(log, event)}`,
+    quote: event.text,
     evidence: ['hostedLogs', service && 'cloud'],
     where: [written, event.source, service?.place],
     concerns: concerning(isOtherAddress ? [] : targets, [{ name: app.service }]).concerns,

@@ -184,6 +184,7 @@ function findingOf(error: LoggedError, project: ProjectView): CauseFinding {
         )
       : sentences(warningOf(error), doubt === 'not-recent' && age, evidence),
     why: `the ${isServer ? 'server' : 'application'} logged ${eventText(log, event)}`,
+    quote: event.text,
     evidence: [error.found ? 'foundLogs' : 'appLog', looked && 'loggedAddresses'],
     where: isSerious(error)
       ? [written, isLogin && setAt, event.source, !isLogin && setAt]

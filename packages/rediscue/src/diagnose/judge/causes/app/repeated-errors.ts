@@ -37,6 +37,7 @@ function findingOf(event: AppLogEvent, row: ErrorRow, log: AppLogFact, project: 
       'Your app connects again each time.',
       isLost && whoCloses(everyMs, project),
     ),
+    quote: event.text,
     evidence: 'appLog',
     where: eventPlaces(log, event),
     explainsNothing: true,

@@ -1,3 +1,4 @@
+import { showsValue } from '../../../../common/text/shown-value.ts';
 import type { Step } from '../../actions/action.ts';
 
 /** Units that run several apps, and what those are called. */
@@ -14,5 +15,5 @@ export function withSharedRestarts(title: string, steps: readonly Step[]): strin
   const notes = [...new Set(restarted)].flatMap((unit) =>
     sharedUnits.flatMap(([name, apps]) => (name.test(unit) ? `This restarts all ${apps} of ${unit}` : [])),
   );
-  return [title, ...notes.filter((note) => !title.includes(note))].join('. ');
+  return [title, ...notes.filter((note) => !showsValue(title, note))].join('. ');
 }

@@ -112,6 +112,7 @@ export function queueFindings(at: EndpointView, code: Problem['code']): CauseFin
         return {
           summary,
           severity,
+          queue,
           evidence: ['queues'],
           explainsNothing: true,
           remedies: fix(advice),
@@ -122,6 +123,7 @@ export function queueFindings(at: EndpointView, code: Problem['code']): CauseFin
       return {
         summary: job === null ? summary : `${summary} Each job takes about ${bytes(job)}.`,
         severity,
+        queue,
         which,
         evidence: ['queues'],
         explainsNothing: !fillsMemory(at, problem),

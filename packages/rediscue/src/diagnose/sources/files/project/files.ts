@@ -4,6 +4,7 @@ import { decodeText } from '../../../../common/files/text-file.ts';
 import { isSourceCode } from '../../../../common/names/source-code.ts';
 import { withSlashes } from '../../../../common/os/windows.ts';
 import { rememberSecretsIn } from '../../../../common/secrets/known-secrets.ts';
+import type { NotChecked } from '../../../../facts/index.ts';
 import { isPassedOver } from '../path-kinds.ts';
 import type { Files } from '../reading.ts';
 import { Renderer } from '../renderer.ts';
@@ -32,12 +33,19 @@ const leadsOut = 'it is a link that leads out of the project';
 
 export interface FoundFiles extends Files {
   /** The files that were left out, and why: limits of number, time and depth, or unreadable folders. */
-  readonly leftOut: { what: string; why: string }[];
+  readonly leftOut: NotChecked[];
   /** The same as paths of files and folders. */
   readonly unread: ReadonlySet<string>;
   /** The time was over before all was read: what isn't found may be there. */
   readonly isCutShort: boolean;
 }
+
+type Obstacle = Pick<NotChecked, 'why' | 'kind'>;
+
+const readFailure = (subject: string, code: string | undefined): Obstacle => ({
+  why: `${subject} cannot be read (${code})`,
+  ...(code === 'EACCES' && { kind: 'closed-file' }),
+});
 
 interface WalkOptions {
   /** Looks and reads no further when this says so. It gets the time of Helm and kustomize, which has its own limit. */
@@ -56,9 +64,10 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
   const plain = new Set<string>();
   const leftOut: FoundFiles['leftOut'] = [];
   const unread = new Set<string>();
-  const leave = (what: string, why: string, path = what): undefined => {
-    if (leftOut.length < 20 && !leftOut.some((entry) => entry.what === what && entry.why === why))
-      leftOut.push({ what, why });
+  const leave = (what: string, reason: string | Obstacle, path = what): undefined => {
+    const note = { what, ...(typeof reason === 'string' ? { why: reason } : reason) };
+    if (leftOut.length < 20 && !leftOut.some((entry) => entry.what === what && entry.why === note.why))
+      leftOut.push(note);
     unread.add(path);
   };
   const { PATH, HOME } = process.env;
@@ -116,7 +125,7 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
         below.push(...folders);
       } catch (error) {
         const { code } = error as NodeJS.ErrnoException;
-        leave(`files in ${folder || '.'}`, `the folder cannot be read (${code})`, folder);
+        leave(`files in ${folder || '.'}`, readFailure('the folder', code), folder);
       }
     }
     level = below;
@@ -146,7 +155,7 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
         return null;
       }
       const bytes = bytesOf(join(root, at), root, maxFileBytes, plain.has(at));
-      if (bytes !== null && 'why' in bytes) leave(at, bytes.why);
+      if (bytes !== null && 'why' in bytes) leave(at, bytes);
       const read = bytes instanceof Buffer ? decodeText(bytes) : null;
       if (read !== null && hidesRedis(read)) {
         leave(at, 'it has zero bytes between its letters. Save it as UTF-8');
@@ -165,7 +174,7 @@ export function filesIn(folder: string, { stop, environment = {} }: WalkOptions 
     lockText: (path) => {
       const at = withSlashes(normalize(path));
       const bytes = isInside(at) ? bytesOf(join(root, at), root, maxSearchedBytes) : null;
-      if (bytes !== null && 'why' in bytes) leave(at, bytes.why);
+      if (bytes !== null && 'why' in bytes) leave(at, bytes);
       return bytes instanceof Buffer ? decodeText(bytes) : null;
     },
     kind: (path) => {
@@ -246,12 +255,7 @@ const hidesRedis = (text: string): boolean =>
   text.includes('\0') && !/redis|valkey/i.test(text) && /redis|valkey/i.test(text.replaceAll('\0', ''));
 
 /** Null where there is none. A link to the outside of the project is not followed. */
-function bytesOf(
-  path: string,
-  root: string,
-  maxBytes = maxFileBytes,
-  isResolved = false,
-): Buffer | { why: string } | null {
+function bytesOf(path: string, root: string, maxBytes = maxFileBytes, isResolved = false): Buffer | Obstacle | null {
   try {
     const real = isResolved ? path : realpathSync(path);
     if (real !== root && !real.startsWith(join(root, sep))) return { why: leadsOut };
@@ -263,6 +267,6 @@ function bytesOf(
     return { why: `it is larger than ${maxBytes / 2 ** 20} MiB, and such files are not read` };
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    return code === 'ENOENT' || code === 'ENOTDIR' ? null : { why: `it cannot be read (${code})` };
+    return code === 'ENOENT' || code === 'ENOTDIR' ? null : readFailure('it', code);
   }
 }

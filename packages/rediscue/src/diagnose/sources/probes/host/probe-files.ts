@@ -3,6 +3,7 @@ import { dirname, isAbsolute, join, resolve } from 'node:path';
 import { formulaOfProgram } from '../../../../common/os/homebrew.ts';
 import { argumentsOf, linkOf, procPath, readProc, statusOf } from '../../../../common/os/proc.ts';
 import { signalWithin } from '../../../../common/time/deadline.ts';
+import { logPart } from '../../../../facts/diagnosis/not-checked.ts';
 import { isWanted, workingFolderOf } from '../../../../facts/hosting/unit-state.ts';
 import type { FactData, LogFact, ProcessFact } from '../../../../facts/index.ts';
 import { serverStartMs } from '../../../../facts/servers/info.ts';
@@ -213,7 +214,7 @@ export async function probeFiles(
   // An empty name means standard output, so no file is missing.
   else if (running !== null && settings.get('logfile') !== '')
     context.skip(
-      `the log of ${endpoint.subject}`,
+      logPart(endpoint.subject),
       'no log file was found that can be read here; let the account run CONFIG GET, or run this as the user of ' +
         'the server',
     );

@@ -1,5 +1,5 @@
 import { asObject } from '../../../../common/values/json.ts';
-import { logPart } from '../../../../facts/diagnosis/not-checked.ts';
+import { logPart, namespaceLogsPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { NotChecked } from '../../../../facts/index.ts';
 import type { FoundLog, LogTail } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
@@ -24,7 +24,7 @@ async function read(api: Api, pod: Json, container: string, query: Record<string
 }
 
 const unread = (pod: Json, error: ClusterFault): NotChecked => ({
-  what: error.kind === 'forbidden' ? logPart('namespace', namespaceOf(pod)) : logPart('one', nameOf(pod)),
+  ...(error.kind === 'forbidden' ? namespaceLogsPart(namespaceOf(pod)) : logPart(nameOf(pod))),
   why: whyUnread(error, 'get', 'pods/log', namespaceOf(pod)),
 });
 
@@ -47,8 +47,8 @@ export async function serverLog(
     return await read(api, pod, container, { tailLines: String(serverLines), previous: String(isPrevious) });
   } catch (error) {
     if (!(error instanceof ClusterFault)) throw error;
-    const { what, why } = unread(pod, error);
-    context.skip(what, why);
+    const { why, ...part } = unread(pod, error);
+    context.skip(part, why);
     return null;
   }
 }

@@ -1,5 +1,6 @@
 import { RediscueError } from '../../../../common/errors/define.ts';
 import { asObject } from '../../../../common/values/json.ts';
+import { targetPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { FactData } from '../../../../facts/index.ts';
 import { text as textOf } from '../../../../redis/resp.ts';
 import type { Endpoint, Target } from '../../../../redis/target/types.ts';
@@ -74,7 +75,7 @@ export async function findRoute(
   if (found === null) return null;
   if ('unread' in found) {
     const { unread } = found;
-    context.skip(name, `you may not read the namespace ${unread.name}, where it runs. ${rulesFor(unread)}`);
+    context.skip(targetPart(name), `you may not read the namespace ${unread.name}, where it runs. ${rulesFor(unread)}`);
     return 'not';
   }
   const { space, pods, port } = found;
@@ -123,7 +124,7 @@ export async function findRoute(
     return 'absent';
   }
   if (found.leads === 'external') {
-    context.skip(name, 'its Service leads to addresses that are no pods: no port can be forwarded there');
+    context.skip(targetPart(name), 'its Service leads to addresses that are no pods: no port can be forwarded there');
     return 'not';
   }
   if (chosen === null || port === null) return 'absent';
@@ -198,7 +199,8 @@ async function stateOfPort(
   { fact }: Target,
   context: ProbeContext,
 ): Promise<'open' | 'refused' | 'failed'> {
-  const skip = (why: string) => context.skip(fact.name, `port ${port} of its pod can't be forwarded: ${why}`);
+  const skip = (why: string) =>
+    context.skip(targetPart(fact.name), `port ${port} of its pod can't be forwarded: ${why}`);
   try {
     const where = { namespace: space.name, pod: nameOf(pod), port, isPlain: !fact.tls };
     const state = await portState(api, where, context.signal);

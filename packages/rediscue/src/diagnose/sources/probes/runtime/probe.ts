@@ -4,6 +4,7 @@ import { networkInterfaces } from 'node:os';
 import { dirname } from 'node:path';
 import { isOwnMachine, plainAddress } from '../../../../common/network/own-machine.ts';
 import { signalWithin } from '../../../../common/time/deadline.ts';
+import { logPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { FactData } from '../../../../facts/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../../redis/target/types.ts';
 import type { ProbeContext } from '../context.ts';
@@ -370,7 +371,7 @@ async function readLog(
   const text = await getLogs(last.engine.address, last.container.id, logLines, limit).catch((error: unknown) => {
     if (!(error instanceof EngineUnavailable)) throw error;
     context.skip(
-      `the log of the container ${last.container.name}`,
+      logPart(`the container ${last.container.name}`),
       limit.aborted ? 'its engine did not answer in time' : error.message,
     );
     return '';

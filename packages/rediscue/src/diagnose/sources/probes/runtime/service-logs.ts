@@ -1,6 +1,7 @@
 import { signalWithin } from '../../../../common/time/deadline.ts';
 import type { AppLogFact } from '../../../../facts/apps/app.ts';
 import { exitedCleanly, keepsRestarting } from '../../../../facts/apps/app-container-state.ts';
+import { logPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { AppService } from '../../files/app/index.ts';
 import type { ProbeContext } from '../context.ts';
 import {
@@ -69,7 +70,7 @@ export async function logIfReadable(found: FoundContainer, context: ProbeContext
   } catch (error) {
     if (!(error instanceof EngineUnavailable)) throw error;
     const { state, name } = found.container.entry;
-    if (state !== 'running') context.skip(`the log of the container ${name}`, error.message);
+    if (state !== 'running') context.skip(logPart(`the container ${name}`), error.message);
     return null;
   }
 }

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { accessPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { SpeakFact } from '../../../../facts/index.ts';
 import { ConnectionLost } from '../../../../redis/index.ts';
 import { type Endpoint, reachedPort, type Target } from '../../../../redis/target/index.ts';
@@ -59,7 +60,7 @@ export const probeWire: WireProbe = async (endpoint, declared, context) => {
     socket.destroy();
     const fact = withheldLogin(isOpen(spoken) && target.fact.kind !== 'sentinel' && !declared.isOfStoppedStack);
     stage.record('auth', fact, tick);
-    if (fact.outcome === 'withheld') context.skip(`${target.fact.name} with its password`, withheld);
+    if (fact.outcome === 'withheld') context.skip(accessPart(target.fact.name, 'with its password'), withheld);
     return { ...nothing, ...addresses, speaks: 'data' };
   }
   const connection = connectionOn(socket, stage, own);

@@ -1,4 +1,5 @@
 import { stopwatch } from '../../../../common/time/own-time.ts';
+import { accessPart } from '../../../../facts/diagnosis/not-checked.ts';
 import type { AuthFact, SpeakFact } from '../../../../facts/index.ts';
 import { withheldPasswordText } from '../../../../facts/targets/withheld-password.ts';
 import { isTooManyClients } from '../../../../redis/errors/reply.ts';
@@ -159,7 +160,7 @@ async function logIn(
   const provider = stage.target.fact.credentialsProvider;
   if (known?.outcome === 'missing' && provider !== undefined) {
     stage.context.skip(
-      `${stage.target.fact.name} with your app's credentials`,
+      accessPart(stage.target.fact.name, "with your app's credentials"),
       `the app gets them from a credentials provider (${provider.file}:${provider.line}). To log in the same way, ` +
         'set `passwordFrom` or `passwordCommand` for this target in rediscue.yaml',
     );
@@ -168,7 +169,7 @@ async function logIn(
   const withheld = stage.target.fact.withheldPassword;
   if (known?.outcome === 'missing' && withheld) {
     const { why, fix } = withheldPasswordText(withheld);
-    stage.context.skip(`${stage.target.fact.name} with your app's password`, `${why}. ${fix}`);
+    stage.context.skip(accessPart(stage.target.fact.name, "with your app's password"), `${why}. ${fix}`);
     return { fact: withheldLogin(false), ready: false };
   }
   if (known) return { fact: known, ready: open };
@@ -270,7 +271,7 @@ function skipReason(role: Role, stage: Stage): string | null {
   // INFO says whether a replica accepts writes.
   if (!isReplica)
     stage.context.skip(
-      `whether ${fact.name} accepts your app's writes`,
+      { what: `whether ${fact.name} accepts your app's writes`, target: fact.name },
       'this needs a test key. `rediscue diagnose` writes one if it has a URL, unless you add --no-write',
     );
   return 'this check only reads';

@@ -123,6 +123,7 @@ export function strandedJobs(project: ProjectView): AppFinding[] {
     return {
       ...about(adder),
       which: [left.queue.key],
+      queue: left.queue,
       code: 'queue/no-worker',
       severity: 'error',
       isAppsOwn: true,
