@@ -4,6 +4,8 @@ import { build } from 'esbuild';
 
 /** Browsers since May 2024, when the last one learned `light-dark()`. */
 const target = ['chrome123', 'firefox120', 'safari17.5'];
+/** Its tsconfig.json allows these, because the page imports types of the agent's code, which calls them. */
+const tooNew = /\.getOrInsert\w*|RegExp\.escape|Iterator\.\w+|\.(?:values|keys|entries)\(\)\.(?!next\b)\w+/;
 
 /** The page that the agent serves: one script and one style sheet. */
 export async function buildDashboard(root, folder) {
@@ -24,6 +26,8 @@ export async function buildDashboard(root, folder) {
     metafile: true,
     logLevel: 'warning',
   });
+  const [call] = tooNew.exec(await readFile(join(folder, 'app.js'), 'utf8')) ?? [];
+  if (call) throw new Error(`The dashboard calls ${call}, which ${target.join(', ')} don't all have.`);
   await writeDemo(folder, join(root, 'packages/dashboard/demo/recorded.json'));
   return built;
 }

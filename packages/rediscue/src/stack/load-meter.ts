@@ -88,8 +88,10 @@ export class LoadMeter implements Disposable {
 
   /** Null when it doesn't answer in time. The connection is opened by the first call, and ready for the next one. */
   async #ask(name: string, socket: string, question: Command): Promise<Reply[] | null> {
-    const talk = this.#talks.get(name) ?? new MemberConnection(socket, this.#password, () => undefined);
-    this.#talks.set(name, talk);
+    const talk = this.#talks.getOrInsertComputed(
+      name,
+      () => new MemberConnection(socket, this.#password, () => undefined),
+    );
     talk.open();
     const late = new AbortController();
     const replies = await Promise.race([

@@ -19,7 +19,7 @@ export function byCheck(causes: readonly RootCause[], checks: readonly VerifyChe
   const found = new Map<VerifyCheck, RootCause[]>();
   for (const cause of causes.filter(isSerious)) {
     const check = checkFor(cause.code, checks);
-    if (check !== null) found.set(check, [...(found.get(check) ?? []), cause]);
+    if (check !== null) found.getOrInsert(check, []).push(cause);
   }
   return found;
 }

@@ -49,9 +49,7 @@ export class PartLoader {
   }
 
   readonly #load = (name: string): Promise<unknown> => {
-    const part = this.#parts.get(name) ?? this.#run(name);
-    this.#parts.set(name, part);
-    return part;
+    return this.#parts.getOrInsertComputed(name, () => this.#run(name));
   };
 
   async #run(name: string): Promise<unknown> {

@@ -41,7 +41,7 @@ export function hidePasswords(text: string): string {
   known.pattern ??= new RegExp(
     [...new Set([...known.values].flatMap(writtenForms))]
       .toSorted((one, other) => other.length - one.length)
-      .map((form) => form.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'))
+      .map(RegExp.escape)
       .join('|'),
     'g',
   );

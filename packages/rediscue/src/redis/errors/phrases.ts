@@ -47,8 +47,7 @@ function addPhrase<T>(root: Branch<T>, each: Phrase<T>): void {
   let branch = root;
   for (let at = 0; at < plain.length; at += 1) {
     const code = plain.charCodeAt(at) | lowerCaseBit;
-    const next = branch.next.get(code) ?? newBranch();
-    branch.next.set(code, next);
+    const next = branch.next.getOrInsertComputed(code, newBranch);
     branch = next;
   }
   branch.phrases.push(each);

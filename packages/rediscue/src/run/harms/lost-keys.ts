@@ -79,10 +79,9 @@ export const removalsIn = (info: Info): number =>
 
 /** Hashes whose fields expire. Such a key ends with its last field. */
 export const fadingIn = (info: Info): number =>
-  [...info.values()].reduce(
-    (sum, text) => sum + Number(/,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(text)?.[1] ?? 0),
-    0,
-  );
+  info
+    .values()
+    .reduce((sum, text) => sum + Number(/,(?:subexpiry|keys_with_volatile_items)=(\d+)/.exec(text)?.[1] ?? 0), 0);
 
 export const lastingKeys = (servers: readonly Info[]): number =>
   servers.flatMap(parseKeyspace).reduce((sum, { keys, expires }) => sum + keys - expires, 0);
@@ -94,7 +93,7 @@ export function shortfall(before: readonly Info[], after: readonly Info[]): numb
   for (const { database, keys, expires } of before.flatMap(parseKeyspace)) add(database, keys - expires);
   for (const { database, keys } of after.flatMap(parseKeyspace)) add(database, -keys);
   const fading = before.reduce((sum, info) => sum + fadingIn(info), 0);
-  return [...missing.values()].reduce((sum, keys) => sum + Math.max(0, keys), -fading);
+  return missing.values().reduce((sum, keys) => sum + Math.max(0, keys), -fading);
 }
 
 /** `unsure`: the app may have deleted several keys with one command, or while nobody counted. */

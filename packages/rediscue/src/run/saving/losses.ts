@@ -38,7 +38,7 @@ function restartOf(at: EndpointView, before: Values, original: Values): { start:
   const hasNoFile = at.info('config_file') === '' && managedBy(at.target) === null;
   const isOption = (name: string): boolean => start(name)?.from === 'option';
   return {
-    isGuess: ![...before.keys()].some(isOption),
+    isGuess: !before.keys().some(isOption),
     // Hidden arguments may override a file, so the step that saves to it has the last word.
     start: (name) => {
       if (isOption(name)) return start(name);

@@ -131,7 +131,7 @@ async function wayFor(at: RunServer, names: readonly string[], { start, given, o
     !start.values.has('dir') ||
     (linesFor(start, 'dir').length === 0 && !start.seemsBare) ||
     Object.values(given).some(({ isSure }) => isSure) ||
-    [...start.running.keys()].some((name) => !names.includes(name) && isExplained(start, name) === false);
+    start.running.keys().some((name) => !names.includes(name) && isExplained(start, name) === false);
   // A Sentinel may let the server rewrite its file while we edit it.
   const isBetter = danger !== null || (hasPast && !(await isInGroup(at)));
   // Who may not save through the server doesn't go around it.

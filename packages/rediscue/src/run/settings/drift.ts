@@ -47,7 +47,7 @@ export async function findDrift(
     seen.add(at.subject);
     const folder = ownStackOf(at) === null ? null : stackFolder(at, project);
     if (folder !== null) {
-      stacks.set(folder, [...(stacks.get(folder) ?? []), at.subject]);
+      stacks.getOrInsert(folder, []).push(at.subject);
       continue;
     }
     const why = reasonNot(at);

@@ -26,7 +26,7 @@ export function parseDirectives(text: string): Directive[] {
   const found = new Map<string, string[]>();
   for (const line of text.split('\n')) {
     const [, name, value = ''] = /^\s*([a-z][\w-]*)(?:\s+(.*?))?\s*$/i.exec(line) ?? [];
-    if (name !== undefined) found.set(name.toLowerCase(), [...(found.get(name.toLowerCase()) ?? []), plain(value)]);
+    if (name !== undefined) found.getOrInsert(name.toLowerCase(), []).push(plain(value));
   }
   return [...found];
 }

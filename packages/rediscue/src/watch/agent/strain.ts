@@ -25,8 +25,7 @@ export class Strain {
   isNew(member: Member, before: ProbeResult | null): boolean {
     const { last } = member;
     if (before === null || last === null || last.role === 'sentinel') return false;
-    const signs = this.#signs.get(member) ?? new Map<string, Sign>();
-    this.#signs.set(member, signs);
+    const signs = this.#signs.getOrInsert(member, new Map<string, Sign>());
     const seen = signsBetween(before, last);
     for (const [name, sign] of signs) if (!seen.includes(name)) Object.assign(sign, { since: null, isLasting: false });
     let isNew = false;

@@ -336,7 +336,7 @@ export class Group {
       taken.followedAt ??= hasFollowed(old.apps, taken.by) ? now : null;
       // The old primary of a planned failover pauses too, but becomes a replica at once.
       const isStuck = pause !== null && pause.from < taken.at - 1_000 && now - taken.at >= noticeableMs;
-      if (isStuck && [...this.servers.values()].some(({ planned }) => planned.isSentinel)) this.#failOver(old, pause);
+      if (isStuck && this.servers.values().some(({ planned }) => planned.isSentinel)) this.#failOver(old, pause);
       // The promotion may be seen before the failure.
       else if (isSilent && old.isAbsent && old.absence !== null) this.#failOver(old, old.absence);
       else if (!old.isPrimary || (!isSilent && now - taken.at > lateFailoverMs)) this.#overtaken.delete(old);

@@ -122,8 +122,6 @@ export class Events {
   }
 
   #named(name: string): Group {
-    const group = this.#groups.get(name) ?? new Group(name);
-    this.#groups.set(name, group);
-    return group;
+    return this.#groups.getOrInsertComputed(name, () => new Group(name));
   }
 }

@@ -178,8 +178,7 @@ export class StoryBook {
   }
 
   #lossText(story: DataLoss, group: Group, { at, diagnosis }: Situation): StoryText | null {
-    const backups = this.#backups.get(story) ?? { answer: null, isAsked: false };
-    this.#backups.set(story, backups);
+    const backups = this.#backups.getOrInsert(story, { answer: null, isAsked: false });
     if (!backups.isAsked && (backups.answer?.listed ?? null) === null) {
       backups.isAsked = true;
       this.#options.backups().then(
@@ -274,8 +273,7 @@ export class StoryBook {
     }
     const name = `${story.kind} ${story.group}`;
     const ends = (this.#ends.get(name) ?? []).filter((each) => Math.abs(at - each) < hourMs);
-    const since = this.#overSince.get(story) ?? at;
-    this.#overSince.set(story, since);
+    const since = this.#overSince.getOrInsertComputed(story, () => at);
     const mayFlap = story.kind === 'interruption' || story.kind === 'replicas' || story.kind === 'sentinels';
     if ((mayFlap || isEviction(story)) && ends.length >= 2 && Math.abs(at - since) < calmMs) return false;
     this.#ends.set(name, [...ends, at]);

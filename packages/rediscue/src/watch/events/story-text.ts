@@ -221,7 +221,7 @@ function lossSentence({ losses, waitedMs }: DataLoss): string {
 
 /** Without Sentinels or a cluster, nothing makes the old primary a replica, or sends the app to the new one. */
 function rejoinByHand({ instance, planned, reading }: TrackedServer, successor: string, group: Group): Step | null {
-  const hasSentinels = [...group.servers.values()].some((each) => each.planned.isSentinel);
+  const hasSentinels = group.servers.values().some((each) => each.planned.isSentinel);
   const address = parseAddress(successor);
   if (hasSentinels || reading?.isClustered || planned.target.fact.kind !== 'server' || address === null) return null;
   return advice(

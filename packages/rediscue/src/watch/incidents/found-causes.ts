@@ -106,8 +106,7 @@ export class FoundCauses {
         if (now.has(key) || isQueueUnchanged(diagnosis, { key, cause }, servers)) this.#clearMisses(key);
         // While a server is down, its other problems can't be seen.
         else if (isLookedAt(group) && diagnosis.report.status !== 'unknown' && !isCovered(group, cause)) {
-          const since = this.#unansweredSince.get(key) ?? diagnosis.at;
-          this.#unansweredSince.set(key, since);
+          const since = this.#unansweredSince.getOrInsertComputed(key, () => diagnosis.at);
           if (hasAnswered(diagnosis, key, servers) || diagnosis.at - since >= unansweredMs)
             this.#missed.set(key, this.#missed.get(key) ?? diagnosis.at);
         }
@@ -146,7 +145,7 @@ export class FoundCauses {
   /** A case continues while one of its findings does. After a restart, its group and cause identify it. */
   #keyBefore({ findings, group, cause, wake }: Case, open: readonly Incident[]): string | undefined {
     const isFound = (key: string) => findings.includes(key);
-    const before = [...this.#found.values()].find((each) => each.findings.some(isFound));
+    const before = this.#found.values().find((each) => each.findings.some(isFound));
     const isSame = (incident: Incident) =>
       isFound(incident.key) || (incident.rule === null && incident.group === group && incident.cause === cause);
     // Harm and its cause are one incident, whichever was found first.

@@ -23,7 +23,7 @@ function isSameFault(one: Fault, other: Fault): boolean {
  */
 export function oneForEachFault(alerts: readonly Case[], open: readonly Incident[]): Case[] {
   const faults = new Map<string, Case[]>();
-  const add = (key: string, each: Case) => faults.set(key, [...(faults.get(key) ?? []), each]);
+  const add = (key: string, each: Case) => faults.getOrInsert(key, []).push(each);
   const newcomers: Case[] = [];
   for (const each of alerts.toSorted((one, other) => weight(other) - weight(one))) {
     const own =

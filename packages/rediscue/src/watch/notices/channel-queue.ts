@@ -248,7 +248,7 @@ export class ChannelQueue {
       this.#by.working(this, this.#failingSince);
     }
     // There is room for it only when the others are gone.
-    if (this.#leftOut > 0 && [...this.entries.values()].every(({ waiting }) => waiting === null)) {
+    if (this.#leftOut > 0 && this.entries.values().every(({ waiting }) => waiting === null)) {
       const count = this.#leftOut;
       this.#leftOut = 0;
       this.#by.leftOut(this, count);
@@ -288,7 +288,7 @@ export class ChannelQueue {
     const quietUntil = this.#by.quietUntil(now);
     const isUntried = ({ waiting, attempts }: Entry) =>
       waiting !== null && attempts === 0 && heldFor(waiting, now, this.#by, quietUntil) === 0;
-    return this.#sending !== null || (this.#failures === 0 && [...this.entries.values()].some(isUntried));
+    return this.#sending !== null || (this.#failures === 0 && this.entries.values().some(isUntried));
   }
 
   get failingSince(): number | null {

@@ -94,7 +94,7 @@ function rivalsAmong(answering: readonly Member[]): string[] | null {
     (member) => member.last?.role === 'primary' && sampleOf(member, 'redis_cluster_enabled') !== 1,
   );
   const groups = Map.groupBy(primaries, ({ planned }) => planned.subject.group);
-  const several = [...groups.values()].find(({ length }) => length > 1);
+  const several = groups.values().find(({ length }) => length > 1);
   return several?.map(({ planned }) => planned.subject.instance) ?? null;
 }
 

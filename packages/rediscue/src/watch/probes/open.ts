@@ -87,8 +87,7 @@ const running = new Map<string, Promise<LookupResult>>();
 async function addressesOf(host: string, timeoutMs: number, signal: AbortSignal): Promise<LookupResult> {
   const family = isIP(host.replace(/%.*$/, ''));
   if (family !== 0) return { addresses: [{ address: host, family: family === 6 ? 6 : 4 }], code: null };
-  const lookup = running.get(host) ?? systemLookup(host).finally(() => running.delete(host));
-  running.set(host, lookup);
+  const lookup = running.getOrInsertComputed(host, () => systemLookup(host).finally(() => running.delete(host)));
   const over = new AbortController();
   const late = pause(timeoutMs, AbortSignal.any([signal, over.signal])).then(() => ({
     addresses: [],

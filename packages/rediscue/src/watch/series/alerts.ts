@@ -130,7 +130,7 @@ class BiggerFaults {
       (lostHosts.every((each) => host.has(each)) ? host.get(lostHosts[0] ?? '') : undefined) ??
       group.get(labels.group ?? '') ??
       // Nothing new is known of it.
-      (passed.length === 0 ? [...host.values()].find(({ key }) => key === before?.explainedBy) : undefined);
+      (passed.length === 0 ? host.values().find(({ key }) => key === before?.explainedBy) : undefined);
     return found?.rule === rule.id ? undefined : found;
   }
 }

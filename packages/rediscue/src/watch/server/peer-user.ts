@@ -12,9 +12,7 @@ const known = new WeakMap<Socket, Promise<string | null>>();
  * system that doesn't say.
  */
 export function peerUser(socket: Socket): Promise<string | null> {
-  const user = known.get(socket) ?? find(socket);
-  known.set(socket, user);
-  return user;
+  return known.getOrInsertComputed(socket, () => find(socket));
 }
 
 async function find({ remoteAddress, remotePort, localAddress, localPort }: Socket): Promise<string | null> {

@@ -4,8 +4,7 @@ const kept = new WeakMap<object, Map<string, Promise<unknown>>>();
 
 /** Caches a result computed from a store under `key`. Open pages ask every few seconds, and share one answer. */
 export function remembered<T>(store: object, key: readonly unknown[], make: () => Promise<T>): Promise<T> {
-  const all = kept.get(store) ?? new Map<string, Promise<unknown>>();
-  kept.set(store, all);
+  const all = kept.getOrInsert(store, new Map<string, Promise<unknown>>());
   const name = JSON.stringify(key);
   const known = all.get(name);
   if (known !== undefined) return known as Promise<T>;

@@ -26,8 +26,12 @@ export class Witnesses implements Disposable {
     { isUrgent, signal }: { isUrgent: boolean; signal: AbortSignal },
   ): Promise<Reply[] | null> {
     const isNew = !this.#all.has(name);
-    const witness = this.#all.get(name) ?? { connection: null, opening: null, retryAt: 0, retryMs: retry.firstMs };
-    this.#all.set(name, witness);
+    const witness = this.#all.getOrInsert(name, {
+      connection: null,
+      opening: null,
+      retryAt: 0,
+      retryMs: retry.firstMs,
+    });
     // A failover disconnects the clients of the new primary, which is no reason to wait.
     const wasCut = witness.connection?.lost;
     if (wasCut) witness.connection = null;

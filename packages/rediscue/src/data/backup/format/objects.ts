@@ -44,7 +44,7 @@ export async function sweep(store: BackupStore, signal: AbortSignal, now = new D
     const id = name.slice(0, name.indexOf('/'));
     // An old backup with new files is being copied here, and its manifest may be still to come.
     if (name === manifestOf(id) || (changedAt ?? modifiedAt) >= before) kept.add(id);
-    found.set(id, [...(found.get(id) ?? []), name]);
+    found.getOrInsert(id, []).push(name);
   }
   for (const [id, names] of found) {
     const began = timeOf(id);

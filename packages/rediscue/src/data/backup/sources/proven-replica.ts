@@ -94,5 +94,5 @@ async function mayEvict(info: Info, ask: Ask): Promise<boolean> {
 function countMissing(one: Info, other: Info): number {
   const counts = new Map(parseKeyspace(one).map(({ database, keys }) => [database, keys]));
   for (const { database, keys } of parseKeyspace(other)) counts.set(database, (counts.get(database) ?? 0) - keys);
-  return [...counts.values()].reduce((sum, keys) => sum + Math.max(0, keys), 0);
+  return counts.values().reduce((sum, keys) => sum + Math.max(0, keys), 0);
 }

@@ -77,7 +77,7 @@ export function toReport({
     })),
     types: typeNames
       .map(([type, { elements, encodings, ...tally }]) => {
-        const known = [...encodings.values()].reduce((sum, { keys }) => sum + keys, 0);
+        const known = encodings.values().reduce((sum, { keys }) => sum + keys, 0);
         return {
           type,
           ...scaled(tally),

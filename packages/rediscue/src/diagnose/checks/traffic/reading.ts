@@ -42,7 +42,7 @@ export function commandsBetween(
   ownCalls: ReadonlyMap<string, number>,
   failing: ReadonlyMap<string, number> = new Map(),
 ): CommandTraffic[] | null {
-  const hasStats = ({ info }: Reading) => [...info.keys()].some((field) => field.startsWith('cmdstat_'));
+  const hasStats = ({ info }: Reading) => info.keys().some((field) => field.startsWith('cmdstat_'));
   // A server that has run no command yet has an empty section.
   if (!hasStats(after) || (!hasStats(before) && infoNumber(before.info, 'total_commands_processed') !== 0)) return null;
   const commands: CommandTraffic[] = [];

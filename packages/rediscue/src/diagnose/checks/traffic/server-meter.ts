@@ -135,7 +135,7 @@ export class ServerMeter implements Disposable {
     if (traffic?.commands === null) notChecked.push({ what: 'the time of commands', why: 'INFO has no commandstats' });
     notChecked.push(...session.notChecked());
     const groups = clientGroups((after.clients ?? []).filter(({ address }) => !ownAddresses.has(address)));
-    const commands = [...own.ownCalls.values()].reduce((all, calls) => all + calls, 0);
+    const commands = own.ownCalls.values().reduce((all, calls) => all + calls, 0);
     const spent = { commands, errors: 0, sentBytes: own.ownBytes.sent, receivedBytes: own.ownBytes.received };
     const slow = addedTo('slow', earlier ?? before, after).filter(
       ({ client, clientName }) => client !== '?:0' && !isOwnName(clientName),

@@ -102,7 +102,5 @@ const known = new WeakMap<ProjectView, LinkedApp[]>();
 
 /** Every app that was seen, whatever runs it. */
 export function linkedApps(project: ProjectView): LinkedApp[] {
-  const apps = known.get(project) ?? [...appsOnMachine(project), ...appsInCluster(project)];
-  known.set(project, apps);
-  return apps;
+  return known.getOrInsertComputed(project, () => [...appsOnMachine(project), ...appsInCluster(project)]);
 }

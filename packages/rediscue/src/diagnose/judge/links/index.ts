@@ -141,7 +141,5 @@ const known = new WeakMap<ProjectView, Link[]>();
 
 /** Pure, and made from the facts alone, so saved facts of any release give links too. */
 export function linksOf(project: ProjectView): Link[] {
-  const links = known.get(project) ?? gathered(project);
-  known.set(project, links);
-  return links;
+  return known.getOrInsertComputed(project, () => gathered(project));
 }

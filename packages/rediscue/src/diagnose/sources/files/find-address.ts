@@ -55,7 +55,6 @@ export function isInUse(path: string): boolean {
   return isOwnSource(path) && !unused.test(name) && !document.test(name) && !isTemplateName(name) && !isCopyName(name);
 }
 
-const literal = (text: string): string => text.replace(/[^\w]/g, '\\$&');
 const word = (pattern: string): RegExp => new RegExp(`(?<![\\w.-])(?:${pattern})(?![\\w-]|\\.\\w)`, 'i');
 
 /**
@@ -67,7 +66,7 @@ function ranker(address: string): (text: string) => number {
   if (named === null) return (text) => (text.includes(address) ? 2 : 0);
   const { host, port } = named;
   const isLocal = isLoopback(host);
-  const name = isLocal ? String.raw`localhost|127\.0\.0\.1|::1` : literal(host);
+  const name = isLocal ? String.raw`localhost|127\.0\.0\.1|::1` : RegExp.escape(host);
   const hasHost = word(name);
   const hasPort = word(String(port));
   // A name such as `redis` is also a package, a key and a variable. It counts only where a host is expected.

@@ -37,9 +37,7 @@ export class Renderer {
   /** Runs the first of these commands whose program is installed. */
   render(commands: readonly [Command, ...Command[]], inputs: Inputs): Rendering {
     const key = JSON.stringify([commands, [...inputs].map(([path, content]) => [path, hash('sha256', content)])]);
-    const result = this.#results.get(key) ?? this.#renderTimed(commands, inputs);
-    this.#results.set(key, result);
-    return result;
+    return this.#results.getOrInsertComputed(key, () => this.#renderTimed(commands, inputs));
   }
 
   #renderTimed(commands: readonly [Command, ...Command[]], inputs: Inputs): Rendering {

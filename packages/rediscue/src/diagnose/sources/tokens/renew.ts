@@ -35,8 +35,7 @@ const held = new Map<string, CachedToken>();
  */
 export async function tokenOf(source: TokenSource, signal: AbortSignal, refused: string | null = null) {
   const key = JSON.stringify(source);
-  const state = held.get(key) ?? { token: null, fetching: null, failed: null };
-  held.set(key, state);
+  const state = held.getOrInsert(key, { token: null, fetching: null, failed: null });
   const { token } = state;
   const now = Date.now();
   if (token === null) return (await fetchOnce(state, source, signal)).password;

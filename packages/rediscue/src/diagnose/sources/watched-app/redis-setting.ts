@@ -9,7 +9,7 @@ const comment = /^\s*(?:#|\/\/|\/?\*|;|$)/;
 
 /** Whether a line has the value, and that line or the section or block around it names Redis. */
 export function isRedisSetting(text: string, value: string): boolean {
-  const literal = value.replace(/[^\w-]/g, '\\$&');
+  const literal = RegExp.escape(value);
   const word = new RegExp(String.raw`(?<![\w.-])${literal}(?![\w.-])`);
   const lines = text.split('\n').filter((line) => line.length <= maxLineLength && !comment.test(line));
   return lines.some((line, index) => {

@@ -88,8 +88,9 @@ export function traceConnections(
   const unused = new Map<Target, Target>();
   const check = (target: Target): string => {
     if (used.includes(target)) return target.fact.name;
-    const copy = unused.get(target) ?? asUnused(target, freeName(target.fact.name, [...used, ...unused.values()]));
-    unused.set(target, copy);
+    const copy = unused.getOrInsertComputed(target, () =>
+      asUnused(target, freeName(target.fact.name, [...used, ...unused.values()])),
+    );
     return copy.fact.name;
   };
   for (const target of declared) check(target);

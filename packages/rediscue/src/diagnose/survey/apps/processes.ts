@@ -55,7 +55,7 @@ export async function processApps(
   });
   const joined: Family[] = [];
   for (const family of await Promise.all(families)) {
-    const other = joined.find(({ files }) => [...files.keys()].some((file) => family.files.has(file)));
+    const other = joined.find(({ files }) => files.keys().some((file) => family.files.has(file)));
     if (other === undefined) joined.push(family);
     else other.members.push(...family.members);
     for (const [file, path] of family.files) other?.files.set(file, path);

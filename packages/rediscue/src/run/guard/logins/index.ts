@@ -59,7 +59,7 @@ class LoginWatch {
     const tools = this.#tools;
     for (const name of this.#logins.servers) {
       const sample = await tools.server(name).then(sampleOf).catch(unlessAway(null, tools));
-      if (sample !== null) this.#samples.set(name, [...(this.#samples.get(name) ?? []), sample]);
+      if (sample !== null) this.#samples.getOrInsert(name, []).push(sample);
     }
     const logins = [...this.#samples].flatMap(([name, samples]) => loginsIn(samples, readMark(tools.folder, name)));
     for (const app of this.#logins.apps) {

@@ -94,7 +94,7 @@ async function returned(
     if (text !== last) changedAt = performance.now();
     last = text;
     const isComplete = [...expected].every(([host, count]) => (now.get(host) ?? 0) >= count);
-    const isQuiet = [...expected.keys()].every((host) => back.has(host)) && performance.now() - changedAt > quietMs;
+    const isQuiet = expected.keys().every((host) => back.has(host)) && performance.now() - changedAt > quietMs;
     if (isComplete || isQuiet || performance.now() > end) return;
     // A list of thousands of clients takes the server a while.
     await sleep(Math.max(everyMs, 10 * (performance.now() - began)), undefined, { signal });

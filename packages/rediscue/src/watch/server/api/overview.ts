@@ -50,8 +50,7 @@ const kept = new WeakMap<Watching['agent'], ReturnType<typeof keptFor>>();
 
 export function latestOverview(watching: Watching): Promise<Overview> {
   const { agent, channels, pauses, due, knowsDeployments, waiting } = watching;
-  const own = kept.get(agent) ?? keptFor();
-  kept.set(agent, own);
+  const own = kept.getOrInsertComputed(agent, () => keptFor());
   const now = Date.now();
   return own.overview.get(now, async () => {
     const past = await own.past.get(now, () => pastOf(watching, now));

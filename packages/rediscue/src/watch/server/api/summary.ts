@@ -18,8 +18,7 @@ const probedDays = new WeakMap<Watching['store'], ProbedDays>();
 export async function summaryOf(watching: Watching, query: Query, now: number): Promise<Summary> {
   const { agent, store } = watching;
   const [named, offsetMs] = [query.text('group'), offsetOf(query)];
-  const days = probedDays.get(store) ?? new ProbedDays(store);
-  probedDays.set(store, days);
+  const days = probedDays.getOrInsertComputed(store, () => new ProbedDays(store));
   const [rates, incidents] = await Promise.all([recentRates(store, now), recentIncidents(watching)]);
   const { groups } = serverList(agent, now);
   const members = Map.groupBy(agent.members, ({ planned }) => planned.subject.group);

@@ -30,7 +30,7 @@ export function parseBucketAddress(text: string): BucketAddress {
   if (prefix !== '' && !isName(prefix))
     throw refuse('the path in the bucket can only have letters, digits and ._=+-, and no part can start with a dot');
   const values = new URLSearchParams(query);
-  const stranger = [...values.keys()].find((name) => !settings.includes(name));
+  const stranger = values.keys().find((name) => !settings.includes(name));
   if (stranger !== undefined) throw refuse(`its address can only set ${settings.join(', ')}`);
   const [endpoint, region, style] = settings.map((name) => values.get(name) ?? undefined);
   if (endpoint !== undefined && !isEndpoint(endpoint))

@@ -24,7 +24,7 @@ const addingCommands = ['lpush', 'rpush', 'xadd', 'zadd', 'restore'];
 
 /** False if no job has been added since the server started, and it has loaded none. */
 const mayHaveJobs = (info: Info): boolean =>
-  ![...info.keys()].some((field) => field.startsWith('cmdstat_')) ||
+  !info.keys().some((field) => field.startsWith('cmdstat_')) ||
   addingCommands.some((command) => info.has(`cmdstat_${command}`)) ||
   info.get('rdb_last_load_keys_loaded') !== '0' ||
   info.get('aof_enabled') !== '0';

@@ -69,7 +69,7 @@ export class QueueReader {
     const finder = this.#finder;
     finder.addKeys(keys);
     finder.addClients(clients ?? []);
-    const hasStats = [...info.keys()].some((field) => field.startsWith('cmdstat_'));
+    const hasStats = info.keys().some((field) => field.startsWith('cmdstat_'));
     const isEmpty = hasAllKeys && keys.length === 0;
     const types = (['list', 'stream'] as const).filter(
       (type) => !isEmpty && (!hasStats || usedBy[type].some((command) => info.has(`cmdstat_${command}`))),

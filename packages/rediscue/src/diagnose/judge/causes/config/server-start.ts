@@ -195,7 +195,7 @@ export function whyNoRewrite(start: ServerStart, isArgument: (name: string) => b
   for (const line of start.lines ?? [])
     if (isDeclaredOnce(nameOf(line)) && line.place.file !== start.file)
       return `the included file ${line.place.file} has \`${nameOf(line)}\`: ${twice}`;
-  const hidden = [...start.running.keys()].find((name) => isDeclaredOnce(name) && isExplained(start, name) === false);
+  const hidden = start.running.keys().find((name) => isDeclaredOnce(name) && isExplained(start, name) === false);
   if (start.isPartial && hidden) return `an included file that can't be read may have \`${hidden}\`: ${twice}`;
   for (const name of [...options.keys(), ...start.running.keys()].filter(isDeclaredOnce))
     if (options.has(name) || (linesFor(start, name).length === 0 && isArgument(name)))

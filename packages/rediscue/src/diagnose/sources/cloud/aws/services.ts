@@ -150,7 +150,7 @@ function stateOf(service: Json, primary: Json | undefined): HostedService['state
 /** A variable is changed in each container that has it. A new one is for the first container that has to run. */
 function withVariables(containers: readonly Json[], changes: ReadonlyMap<string, string | null>): Json[] {
   const has = (container: Json, key: string, name: string) => list(container, key).some((each) => each.name === name);
-  const stored = [...changes.keys()].find((name) => containers.some((each) => has(each, 'secrets', name)));
+  const stored = changes.keys().find((name) => containers.some((each) => has(each, 'secrets', name)));
   if (stored !== undefined)
     throw new CallFailed(`${stored} comes from a secret: write the new value there, and restart the service`);
   const first = containers.find((each) => each.essential !== false);

@@ -31,9 +31,7 @@ export async function logIn(context: CloudContext): Promise<Login> {
   return {
     ...source,
     token: (audience) => {
-      const known = asked.get(audience) ?? token(audience);
-      asked.set(audience, known);
-      return known;
+      return asked.getOrInsertComputed(audience, () => token(audience));
     },
   };
 }

@@ -17,8 +17,7 @@ interface RailwayService {
 const places = new WeakMap<CloudContext['environment'], Map<string, Place>>();
 
 async function placeIn(login: Login, context: CloudContext): Promise<Place> {
-  const known = places.get(context.environment) ?? new Map<string, Place>();
-  places.set(context.environment, known);
+  const known = places.getOrInsert(context.environment, new Map<string, Place>());
   const key = JSON.stringify([context.scope, context.folder]);
   const place = known.get(key) ?? (await placeOf(login, context));
   known.set(key, place);

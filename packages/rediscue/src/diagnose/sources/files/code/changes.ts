@@ -29,8 +29,7 @@ const known = new WeakMap<Source, ReadonlyMap<Binding, readonly Change[]>>();
 export function changed(table: Table, [first]: readonly Binding[], ask: Ask): Table {
   if (!first) return table;
   const { source } = first.scope;
-  const all = known.get(source) ?? changesIn(source);
-  known.set(source, all);
+  const all = known.getOrInsertComputed(source, () => changesIn(source));
   return (all.get(first) ?? []).reduce((before, change) => {
     const over = ask.once(change, () =>
       ask.table({ entries: [...change.given], scope: change.scope, from: change.from }),
@@ -50,8 +49,7 @@ function changesIn(source: Source): ReadonlyMap<Binding, readonly Change[]> {
     const keys: string[] = [];
     const binding = given.length === 0 ? undefined : changedBy(target, keys);
     if (!binding) return;
-    const own = found.get(binding) ?? [];
-    found.set(binding, own);
+    const own = found.getOrInsert(binding, []);
     if (own.length < maxChanges) own.push({ keys, given, scope, from, isDefault: givesDefaults.test(by) });
   };
   for (const { target, value, ...at } of source.stores)

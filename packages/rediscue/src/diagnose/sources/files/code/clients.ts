@@ -99,7 +99,7 @@ export class ClientReader {
       this.#setLater(source);
     this.#handOver();
     if (this.#own.language.grammar.isScript) joinAlternatives(source, this.#clients);
-    const hasCluster = [...this.#clients.values()].some(({ isForCluster }) => isForCluster);
+    const hasCluster = this.#clients.values().some(({ isForCluster }) => isForCluster);
     return [...this.#clients].flatMap(([node, client]) => {
       // `ParseURL` makes no client itself.
       if (hasCluster && /^parse/i.test(this.#nameIn(node)?.name ?? '')) client.isForCluster = true;

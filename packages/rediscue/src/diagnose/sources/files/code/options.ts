@@ -34,9 +34,7 @@ export function optionParts(
   forms: Forms = {},
   depth = 0,
 ): ClientPart[] {
-  const hasSentinels = [...table.entries.keys()].some(
-    (key) => Object.hasOwn(fields, key) && fields[key] === 'sentinels',
-  );
+  const hasSentinels = table.entries.keys().some((key) => Object.hasOwn(fields, key) && fields[key] === 'sentinels');
   const parts = [...table.entries].flatMap(([key, shape]): ClientPart[] => {
     const takes = Object.hasOwn(fields, key) ? fields[key] : undefined;
     if (takes === undefined || takes === 'client' || depth > maxDepth) return [];

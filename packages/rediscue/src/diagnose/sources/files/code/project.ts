@@ -154,8 +154,7 @@ function isIn(scope: Scope, owner: string, module: string): boolean {
 export function scriptModules(module: Project['module']): Pick<Project, 'module' | 'exporterOf'> {
   const known = new Map<Source, Map<string, Source | null>>();
   const exporterOf = (source: Source, name: string): Source | null => {
-    const own = known.get(source) ?? new Map<string, Source | null>();
-    known.set(source, own);
+    const own = known.getOrInsert(source, new Map<string, Source | null>());
     const before = own.get(name);
     if (before !== undefined) return before;
     // A circular reference has no value.

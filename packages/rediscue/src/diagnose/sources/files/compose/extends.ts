@@ -24,10 +24,7 @@ interface ExtendsState {
  */
 export function extendServices(loading: LoadState, root: MapNode, weaker: MapNode | null): MapNode {
   const services = entryOf(root, 'services');
-  if (
-    services?.value.kind !== 'map' ||
-    ![...services.value.entries.values()].some(({ value }) => entryOf(value, 'extends'))
-  )
+  if (services?.value.kind !== 'map' || !services.value.entries.values().some(({ value }) => entryOf(value, 'extends')))
     return root;
   const extending: ExtendsState = { loading, files: new Map(), done: new Map(), busy: new Set() };
   const own = services.value;

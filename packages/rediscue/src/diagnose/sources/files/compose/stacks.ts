@@ -16,7 +16,7 @@ export function stacksOf(session: Session, paths: readonly string[]): { own: Sta
   const folders = new Map<string, ComposeName[]>();
   for (const path of paths) {
     const name = composeName(path);
-    if (name) folders.set(name.folder, [...(folders.get(name.folder) ?? []), name]);
+    if (name) folders.getOrInsert(name.folder, []).push(name);
   }
   const calls = folders.size > 0 ? composeCalls(session.files) : [];
   const together = calls.map(({ files }) => files).filter((files) => files.length > 0);
@@ -145,7 +145,7 @@ function standsAlone(session: Session, base: string, path: string): boolean {
   const incomplete = [...own].filter(([, service]) => !isComplete(service));
   if (incomplete.some(([name]) => known.has(name))) return false;
   if (incomplete.length > 0 || own.size === 0) return true;
-  return own.size > 1 || own.size === known.size || [...own.keys()].some((name) => !known.has(name));
+  return own.size > 1 || own.size === known.size || own.keys().some((name) => !known.has(name));
 }
 
 const isComplete = (service: MapNode): boolean =>

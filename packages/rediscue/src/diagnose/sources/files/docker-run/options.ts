@@ -41,7 +41,7 @@ export interface ParsedOptions {
 
 export function parsed({ does, words }: Pick<Call, 'does' | 'words'>): ParsedOptions {
   const options = new Map<string, Word[]>();
-  const given = (name: string, word: Word) => options.set(name, [...(options.get(name) ?? []), word]);
+  const given = (name: string, word: Word) => options.getOrInsert(name, []).push(word);
   let isOpen = false;
   let at = 0;
   for (; at < words.length; at += 1) {

@@ -33,8 +33,7 @@ export function applicationsIn(paths: readonly string[], files: Files, problems:
     if (text === null) continue;
     const environment = environmentOfFile(path) ?? '';
     const folder = dirname(path);
-    const application = byFolder.get(folder) ?? { folder, files: new Map<string, Settings>() };
-    byFolder.set(folder, application);
+    const application = byFolder.getOrInsert(folder, { folder, files: new Map<string, Settings>() });
     application.files.set(environment, settingsIn(path, text, environment, problems));
   }
   return [...byFolder.values()];

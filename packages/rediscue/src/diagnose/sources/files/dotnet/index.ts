@@ -115,8 +115,7 @@ function usesOfSettings(settings: Settings): Use[] {
     const meaning = meaningOfKey(key);
     if (!meaning) continue;
     const id = `${meaning.use} ${key.replace(/:?[^:]*$/, '')}`;
-    const client = clients.get(id) ?? { use: meaning.use, parts: [] };
-    clients.set(id, client);
+    const client = clients.getOrInsert(id, { use: meaning.use, parts: [] });
     const value = variableValue(variableOfKey(key), place, textValue(text, place));
     client.parts.push({ setting: meaning.setting, value });
   }

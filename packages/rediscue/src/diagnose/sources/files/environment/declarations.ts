@@ -77,7 +77,7 @@ function targetOf(parts: Parts, reader: Reader, base: Reader | undefined, scope:
   if (base && base !== reader) {
     const baseParts = partsOfGroup(base);
     // Without a server of its own, it also applies to the variables that are named after Redis.
-    const isNamed = [...reader.group.names.values()].some((name) => /redis|valkey/i.test(name));
+    const isNamed = reader.group.names.values().some((name) => /redis|valkey/i.test(name));
     if (baseParts === null ? isNamed : isSameServer(baseParts, whole)) whole = completed(whole, base);
     else whole = { ...whole, tls: { ...tlsFilesOf(base), ...whole.tls } };
   }

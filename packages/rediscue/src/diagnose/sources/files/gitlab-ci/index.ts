@@ -101,7 +101,7 @@ function jobPrograms({ file, root, name, files }: JobContext, node: YamlNode): P
       scripts,
       services,
       // With this executor, all containers of a job are in one pod.
-      sharesLocalhost: [...written.keys()].some((each) => each.startsWith('KUBERNETES_')),
+      sharesLocalhost: written.keys().some((each) => each.startsWith('KUBERNETES_')),
       mayHaveMore: includesOthers(root),
     },
     files,

@@ -92,9 +92,7 @@ const textAt = (node: Node | undefined): string | null => (node?.kind === 'text'
 const vipers = new WeakMap<Project, Viper>();
 
 export function viperOf(project: Project): Viper {
-  const viper = vipers.get(project) ?? new Viper(project);
-  vipers.set(project, viper);
-  return viper;
+  return vipers.getOrInsertComputed(project, () => new Viper(project));
 }
 
 /** Flags, and settings by their keys: `viper.GetString("redis.addr")`. */

@@ -32,9 +32,7 @@ export function tagsOf(source: Source, prefixes: ReadonlyMap<string, string>): T
 const known = new WeakMap<Project, ReadonlyMap<string, string>>();
 
 export function prefixesIn(project: Project): ReadonlyMap<string, string> {
-  const prefixes = known.get(project) ?? prefixesOf(project.sources);
-  known.set(project, prefixes);
-  return prefixes;
+  return known.getOrInsertComputed(project, () => prefixesOf(project.sources));
 }
 
 /** `Redis RedisConfig` with `envPrefix:"REDIS_"`: the prefix of the type's own variables. */

@@ -62,11 +62,11 @@ const afterRelease = new RegExp(
 
 /** The ways to write `RELEASE-redis`, each with what may follow. */
 function formsOf(name: string, helpers: readonly { name: string; body: string }[]): RegExp[] {
-  const own = escaped(name);
+  const own = RegExp.escape(name);
   // `printf "%s-%s" .Release.Name "redis"`, or with what `nameOverride` says.
   const whole = new RegExp(`printf "%s-%s" \\$?\\.Release\\.Name ("${own}"|\\$name\\b)`);
   const isOwn = (body: string) => whole.test(body) && body.includes(`"${name}"`);
-  const called = helpers.filter(({ body }) => isOwn(body)).map((helper) => escaped(helper.name));
+  const called = helpers.filter(({ body }) => isOwn(body)).map((helper) => RegExp.escape(helper.name));
   const forms = [
     `(\\{\\{-?\\s*\\$?\\.Release\\.Name\\s*-?\\}\\}-${own})([\\w-]*)`,
     `(%s-${own})([\\w-]*)(?=[^%]*"[^"]*\\.Release\\.Name)`,
@@ -83,8 +83,6 @@ function formsOf(name: string, helpers: readonly { name: string; body: string }[
 
 /** `-node-0` is one pod, `-announce-0` the Service of one, and `-metrics` has only numbers. */
 const mayBeService = /^(?!.*-(?:\d+|metrics)$)(?:-|$)/;
-
-const escaped = (text: string): string => text.replace(/[^\w]/g, '\\$&');
 
 /** The line says so, or the one above it, which names the variable of a container. */
 const isOfRedis = (lines: readonly string[], index: number): boolean =>

@@ -20,9 +20,7 @@ function read(paths: readonly string[], files: Files): Declarations {
   const parsed = new Map<string, ManifestFile>();
   const examples = paths.filter(isExample);
   const manifestsIn = (path: string): ManifestFile => {
-    const known = parsed.get(path) ?? readManifests(path, files, problems);
-    parsed.set(path, known);
-    return known;
+    return parsed.getOrInsertComputed(path, () => readManifests(path, files, problems));
   };
   const real = paths.filter((path) => !isExample(path));
   const kustomizations = new Map<string, Kustomization>(

@@ -35,7 +35,7 @@ export function manifestSet(
   const stores = new Map<string, Store[]>();
   for (const store of parts.manifests.flatMap((manifest) => storesOf(manifest))) {
     const key = `${store.kind} ${store.name}`;
-    stores.set(key, [...(stores.get(key) ?? []), store]);
+    stores.getOrInsert(key, []).push(store);
   }
   return { ...parts, namespace: spaces.size === 1 && only !== undefined ? only : null, stores };
 }

@@ -62,7 +62,7 @@ function volumeOf(item: Node): Volume[] {
     ]),
   ];
   if (own.length > 0) return own;
-  const type = item.is === 'map' ? [...item.entries.keys()].find((key) => key !== 'name') : undefined;
+  const type = item.is === 'map' ? item.entries.keys().find((key) => key !== 'name') : undefined;
   // A volume without a source is an emptyDir. Volumes with the pod's own metadata hold no user data.
   const isOwn = type === undefined || type === 'downwardAPI' || type === 'projected';
   return [{ kind: isOwn ? 'tmpfs' : 'volume', source: null }];

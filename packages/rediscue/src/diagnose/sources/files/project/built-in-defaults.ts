@@ -10,8 +10,7 @@ const known = new WeakMap<Files, ReadonlySet<string>>();
 /** A file of settings that Rust or Go compiles into the program: its values are defaults. */
 export function isBuiltIn(file: string, files: Files): boolean {
   if (!settingsFile.test(file)) return false;
-  const all = known.get(files) ?? new Set(files.paths.flatMap((path) => embeddedBy(path, files)));
-  known.set(files, all);
+  const all = known.getOrInsertComputed(files, () => new Set(files.paths.flatMap((path) => embeddedBy(path, files))));
   return all.has(file);
 }
 

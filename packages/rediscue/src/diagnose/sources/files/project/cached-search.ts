@@ -4,8 +4,7 @@ import type { Files } from '../reading.ts';
 export function searchedOnce<T>(search: (word: string, files: Files) => T): (word: string, files: Files) => T {
   const known = new WeakMap<Files, Map<string, T>>();
   return (word, files) => {
-    const own = known.get(files) ?? new Map<string, T>();
-    known.set(files, own);
+    const own = known.getOrInsert(files, new Map<string, T>());
     if (!own.has(word)) own.set(word, search(word, files));
     return own.get(word) as T;
   };

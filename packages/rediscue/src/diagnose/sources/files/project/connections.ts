@@ -66,8 +66,7 @@ function clientsByAddress(uses: readonly Use[], layers: readonly RawLayer[]): Ma
     const port = own.find(({ variable, means }) => variable === null && means.endsWith('_PORT'))?.fallback ?? '';
     const keys = addresses.map(({ variable, fallback }) => `${group} ${variable ?? `= ${fallback}:${port}`}`);
     const isFixed = addresses.every(({ variable }) => variable === null);
-    const all = groups.get(group) ?? [];
-    groups.set(group, all);
+    const all = groups.getOrInsert(group, []);
     // Code that takes a URL, or else a host, connects once.
     const isOtherForm = (each: Connection) =>
       !isFixed && !each.isFixed && !addresses.some(({ means }) => each.means.has(means));

@@ -251,7 +251,7 @@ function byFile(uses: readonly Use[]): Map<string, Use[]> {
   const files = new Map<string, Use[]>();
   for (const use of uses) {
     const file = use.within ?? use.place.file;
-    files.set(file, [...(files.get(file) ?? []), use]);
+    files.getOrInsert(file, []).push(use);
   }
   return files;
 }

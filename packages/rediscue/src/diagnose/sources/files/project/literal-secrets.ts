@@ -112,7 +112,7 @@ function secretWords(words: readonly string[]): string[] {
   return shown.flatMap((word, index) => {
     const raw = words[index] ?? '';
     if (word === raw || raw.length > 400) return [];
-    const shape = word.split('***').map((part) => part.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
+    const shape = word.split('***').map(RegExp.escape);
     return shape.length > 6
       ? []
       : [...(new RegExp(`^${shape.join('(.+?)')}$`, 's').exec(raw) ?? [])]
@@ -128,7 +128,7 @@ function standsInCommand(place: FilePlace, secret: string, lines: Lines): boolea
     .slice(first, first + maxCommandLines)
     .join('\n')
     .replace(references, '\0');
-  const escaped = secret.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+  const escaped = RegExp.escape(secret);
   return new RegExp(
     '(?:requirepass|masterauth|primaryauth|pass(?:word)?|token|secret|\\s-a|' +
       `://[^\\s/@:]*:)[\\s"',=>|\\[\\]\\\\-]*${escaped}(?![\\w$])`,

@@ -33,9 +33,7 @@ export function secretsIn(files: Files, variables: readonly Variable[]): (file: 
   return (file) => {
     const inFile = () =>
       [...(files.text(file) ?? '').matchAll(assigned)].map(([, word]) => word ?? '').filter(isUnlikeName);
-    const found = known.get(file) ?? [...new Set([...everywhere, ...inFile()])].slice(0, maxSecrets);
-    known.set(file, found);
-    return found;
+    return known.getOrInsertComputed(file, () => [...new Set([...everywhere, ...inFile()])].slice(0, maxSecrets));
   };
 }
 

@@ -45,7 +45,7 @@ export function testedClients(
   const found = uses.find(({ library, fallback, means, place }) => {
     if (library === null || !/_(?:URL|HOST)$/.test(means) || !isLocal(fallback)) return false;
     const name = basename(place.file).replace(/\.\w+$/, '');
-    const imported = new RegExp(`[/.'"\\s]${name.replace(/\W/g, '\\$&')}(?:\\.\\w+)?['"\\s;)]`);
+    const imported = new RegExp(`[/.'"\\s]${RegExp.escape(name)}(?:\\.\\w+)?['"\\s;)]`);
     return lines.some((line) => imported.test(`${line} `));
   });
   return found ? [{ kind: 'tested-client', name: found.library ?? '', place: found.place, data: {} }] : [];

@@ -50,7 +50,7 @@ export function readSettings(file: string, files: Files): { uses: Use[]; problem
   const refused = problem === null && !hasTabs(text) ? [] : yamlRefusal(file, text, user);
   const problems = refused.length > 0 || problem === null ? refused : [problem];
   if (shape.kind !== 'table' || isFigaroFile(file, files)) return { uses: [], problems };
-  const environments = [...shape.entries.keys()].some((key) => usual.test(key))
+  const environments = shape.entries.keys().some((key) => usual.test(key))
     ? [...shape.entries].filter(([key]) => !shared.test(key) && !isTest(key))
     : null;
   if (environments === null) {

@@ -38,7 +38,7 @@ const aloneOf = (library: string | null): NonNullable<ClientLibrary['alone']> =>
 });
 
 /** Whether options name a server. Without one, they aren't a client's options. */
-export const namesServer = ({ entries }: Table): boolean => [...entries.keys()].some((key) => addresses.test(key));
+export const namesServer = ({ entries }: Table): boolean => entries.keys().some((key) => addresses.test(key));
 
 /** The uses of a client with these options. */
 export function usesOfOptions(table: Table, kind: ClientKind, holder: string | null = null): Use[] {

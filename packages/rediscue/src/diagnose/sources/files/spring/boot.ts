@@ -79,7 +79,7 @@ function resolved(word: string, texts: readonly { text: string }[]): Boot['versi
 
 /** `<boot.version>3.2.1</boot.version>`, `boot = "3.2.1"`, `set('boot', '3.2.1')`. */
 function propertyIn(name: string, texts: readonly { text: string }[]): string {
-  const own = name.replace(/[^\w-]/g, '\\$&');
+  const own = RegExp.escape(name);
   const pattern = new RegExp(
     `(?:^|[^\\w.-])${own}(?:>|["'\\]]*\\s*(?:[=,]|by extra\\())\\s*["']?(\\d+\\.\\d+[\\w.-]*)`,
   );

@@ -35,8 +35,7 @@ export function usesOfProperties(properties: ReadonlyMap<string, Property>, keys
       ? listValue(itemsAt(properties, plain), lookup)
       : valueIn(property.value, property.place, lookup);
     const id = `${meaning.library} ${meaning.use} ${isLegacy(key)}`;
-    const client = clients.get(id) ?? { meaning, parts: [] };
-    clients.set(id, client);
+    const client = clients.getOrInsert(id, { meaning, parts: [] });
     client.parts.push({
       setting: settingOf(meaning.setting, plain, properties),
       value: withVariable(variableOf(spelled, meaning), property, value),
@@ -144,6 +143,6 @@ export function switchedOnAt(properties: ReadonlyMap<string, Property>): FilePla
 
 /** Settings may come from a server for them. */
 export const areElsewhere = (properties: ReadonlyMap<string, Property>): boolean =>
-  [...properties.keys()].some((key) =>
-    /^spring\.(config\.import|cloud\.(config|consul|vault|nacos|kubernetes)\.)/.test(key),
-  );
+  properties
+    .keys()
+    .some((key) => /^spring\.(config\.import|cloud\.(config|consul|vault|nacos|kubernetes)\.)/.test(key));

@@ -44,7 +44,7 @@ function entriesById(readers: readonly Reader[], files: Files): Map<string, Entr
     if (/(?:redis|valkey)./i.test(last[0] ?? '') && paths.every(({ length }) => length > 1)) paths.push(last);
     for (const path of paths) {
       const id = idOf(path);
-      known.set(id, [...(known.get(id) ?? []), entry]);
+      known.getOrInsert(id, []).push(entry);
     }
   }
   return known;

@@ -82,8 +82,7 @@ function concernedFolders(modules: ReadonlyMap<string, Module>, paths: readonly 
   );
   const callers = new Map<string, string[]>();
   for (const { folder, calls } of modules.values())
-    for (const call of calls)
-      if (call.folder !== null) callers.set(call.folder, [...(callers.get(call.folder) ?? []), folder]);
+    for (const call of calls) if (call.folder !== null) callers.getOrInsert(call.folder, []).push(folder);
   const above = reach(own, (folder) => callers.get(folder) ?? []);
   return reach(above, (folder) => modules.get(folder)?.calls.flatMap((call) => call.folder ?? []) ?? []);
 }

@@ -27,7 +27,7 @@ export interface PlannedObjects {
 
 /** Something of a block was made from an address of that resource. */
 const leadsTo = (block: Pick<TerraformBlock, 'attributes' | 'blocks'>, address: string): boolean =>
-  [...block.attributes.values()].some(({ through }) => through.some((to) => addressOf(to)?.resource === address)) ||
+  block.attributes.values().some(({ through }) => through.some((to) => addressOf(to)?.resource === address)) ||
   block.blocks.some((each) => leadsTo(each, address));
 
 /**

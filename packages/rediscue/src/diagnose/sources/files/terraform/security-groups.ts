@@ -66,7 +66,7 @@ const clientGroups = (client: PlannedResource): TerraformValue | null =>
     : given(client, 'vpc_security_group_ids');
 
 const leadsTo = (holder: Holder, address: string): boolean =>
-  [...holder.attributes.values()].some(({ through }) => through.some((to) => addressOf(to)?.resource === address)) ||
+  holder.attributes.values().some(({ through }) => through.some((to) => addressOf(to)?.resource === address)) ||
   holder.blocks.some((each) => leadsTo(each, address));
 
 /** Clients that get the address of a cache, but are in none of the security groups that its own lets in. */

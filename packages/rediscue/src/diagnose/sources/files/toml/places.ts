@@ -52,9 +52,7 @@ export function placesOf(file: string, text: string): (path: readonly string[]) 
 function offsetIn(rest: string, path: readonly string[]): number {
   let at = 0;
   for (const name of path) {
-    const match = new RegExp(`(?<![\\w-])["']?${name.replace(/[^\w]/g, '\\$&')}["']?[ \\t]*=[ \\t]*`).exec(
-      rest.slice(at),
-    );
+    const match = new RegExp(`(?<![\\w-])["']?${RegExp.escape(name)}["']?[ \\t]*=[ \\t]*`).exec(rest.slice(at));
     if (!match) break;
     at += match.index + match[0].length;
   }

@@ -25,7 +25,7 @@ export async function writtenLog(
   names: LogNames,
   parts: readonly string[],
 ): Promise<WrittenLog | undefined> {
-  const own = new RegExp(`^${names.file.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')}(\\.\\d+\\.incr\\.aof)?$`);
+  const own = new RegExp(`^${RegExp.escape(names.file)}(\\.\\d+\\.incr\\.aof)?$`);
   const open = (namesIn(procPath(pid, 'fd')) ?? []).flatMap((name) => {
     const descriptor = procPath(pid, `fd/${name}`);
     const link = linkOf(descriptor);

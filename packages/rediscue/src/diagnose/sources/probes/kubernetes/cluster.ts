@@ -224,8 +224,9 @@ export class Cluster {
 
   async #forward(space: Namespace, pod: Json, port: number): Promise<ForwardedRoute> {
     const key = keyOf(space, pod, port);
-    const forward = this.#forwards.get(key) ?? Forward.open(this.#access.api, space.name, nameOf(pod), port);
-    this.#forwards.set(key, forward);
+    const forward = this.#forwards.getOrInsertComputed(key, () =>
+      Forward.open(this.#access.api, space.name, nameOf(pod), port),
+    );
     return { address: '127.0.0.1', port: (await forward).port, by: 'port-forward' };
   }
 

@@ -22,9 +22,7 @@ export class Namespaces {
   /** Null: the requested one. */
   get(name: string | null): Promise<Namespace> {
     if (name === null || name === this.own.name) return Promise.resolve(this.own);
-    const known = this.#others.get(name) ?? this.#read(name);
-    this.#others.set(name, known);
-    return known;
+    return this.#others.getOrInsertComputed(name, () => this.#read(name));
   }
 
   /** If not even its pods can be read, the caller says that once. */

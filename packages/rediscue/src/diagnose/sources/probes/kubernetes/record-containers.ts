@@ -64,9 +64,9 @@ export class ServerContainers {
         all.flatMap((pod, index) => {
           const container = serverContainer(pod, targetPort);
           if (container === null) return [];
-          const known = this.#known.get(pod) ?? this.#describe(pod, container, space, index < maxFailing, context);
-          this.#known.set(pod, known);
-          return known;
+          return this.#known.getOrInsertComputed(pod, () =>
+            this.#describe(pod, container, space, index < maxFailing, context),
+          );
         }),
       );
     const [own, failing] = await Promise.all([describe(serving), describe(spare)]);

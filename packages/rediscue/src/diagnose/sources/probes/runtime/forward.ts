@@ -40,9 +40,7 @@ export async function forwardTo(
   const tried = await outputIn(container, command(`${relay} </dev/null && echo connected`), signal);
   if (!/^connected$/m.test(tried ?? '')) return null;
   const key = `${container.id} ${host} ${port}`;
-  const known = ports.get(key) ?? listen((socket) => carry(socket, container, command(relay)));
-  ports.set(key, known);
-  return known;
+  return ports.getOrInsertComputed(key, () => listen((socket) => carry(socket, container, command(relay))));
 }
 
 /**

@@ -78,7 +78,7 @@ export async function complainingLogs(
     // A web server also logs what PHP has printed.
     const pool = apps.map((each) => each.service).find(isFastCgi) ?? all.find(isFastCgi);
     const writer = (isWebServer(service) && /PHP message/.test(text) && pool) || service;
-    found.set(writer, [...(found.get(writer) ?? []), log]);
+    found.getOrInsert(writer, []).push(log);
   }
   return found;
 }

@@ -26,9 +26,7 @@ const known = new WeakMap<ProjectView, AppFinding[]>();
 
 /** All that a watched app shows, under the codes of many causes. It doesn't matter how the app was seen. */
 export function appFindings(project: ProjectView): AppFinding[] {
-  const findings = known.get(project) ?? judged(project);
-  known.set(project, findings);
-  return findings;
+  return known.getOrInsertComputed(project, () => judged(project));
 }
 
 function judged(project: ProjectView): AppFinding[] {
