@@ -169,6 +169,17 @@ test("a typed address gets the project's password, and doesn't show that there w
   expect(await runWith([`REDIS_URL=redis://localhost:${primary}`], ...words)).toMatchObject({ status: 0 });
 });
 
+test('a typed address gets the password that only rediscue.yaml has', async () => {
+  passwords[primary] = 'of-the-shop';
+  await start(primary, [], '--requirepass', 'of-the-shop');
+  await kill();
+  writeFileSync(join(project, 'rediscue.yaml'), `targets: { shop: 'redis://:of-the-shop@127.0.0.1:${primary}' }\n`);
+  expect(await runWith([], 'run', 'restart-redis', '--target', `127.0.0.1:${primary}`, '--yes')).toMatchObject({
+    status: 0,
+  });
+  expect([stranger('PING'), call(primary, 'PING')]).toEqual([expect.stringContaining('NOAUTH'), 'PONG']);
+});
+
 test("a typed address doesn't get the password of an app whose port can't be read", async () => {
   passwords[6379] = 'of-another-project';
   await start(6379, ['requirepass of-another-project']);

@@ -128,7 +128,7 @@ export function judge(facts: Facts, causes: readonly Cause[]): Judgement {
     notChecked: [
       ...unseenOfApp(project, isAppUnseen),
       ...closedToUs(project),
-      ...nothingDeclared(project, facts.filesRead),
+      ...nothingDeclared(project, facts),
       ...unexplained,
       ...unknown.map(({ note }) => note),
       ...unclearInLog(project),

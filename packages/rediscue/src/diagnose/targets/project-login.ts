@@ -11,13 +11,17 @@ import { readRedisConf } from '../sources/files/redis-conf/index.ts';
 import { probeErrors } from '../sources/probes/errors.ts';
 import { openAny } from '../sources/probes/open-server.ts';
 import { appsOfServer, hasNoPassword, isDefaultUser, serverOfAddress, serverOfConf } from './apps-of-server.ts';
-import type { ChosenTargets } from './index.ts';
 import { whyOtherServer } from './other-server.ts';
-import { readProjectFiles } from './project/files.ts';
+import { type ProjectFiles, readProjectFiles } from './project/files.ts';
 import type { TargetRequest } from './request.ts';
 import { declaredServerOf } from './routes/declared-server.ts';
 
 const answerMs = 1000;
+
+interface ProjectTargets extends Partial<Pick<ProjectFiles, 'opened'>> {
+  targets: Target[];
+  model: ProjectFiles['model'] | null;
+}
 
 interface Lookup {
   typed: Target;
@@ -25,7 +29,7 @@ interface Lookup {
   confFile: string | null;
   request: TargetRequest;
   /** What the project means if nothing is typed. */
-  readDeclared: () => Promise<ChosenTargets>;
+  readDeclared: () => Promise<ProjectTargets>;
 }
 
 /**
@@ -36,7 +40,9 @@ export async function withProjectLogin(lookup: Lookup, signal: AbortSignal): Pro
   const { typed } = lookup;
   const access = typed.credentials.password === null ? await checkAccess(typed, signal) : 'open';
   if (access === 'open') return typed;
-  const declared = access === 'away' ? [] : await findDeclared(lookup, signal);
+  // For a stopped server, only a target of rediscue.yaml says for sure that it is meant, and not a container.
+  const hasConfigured = Object.keys(lookup.request.config?.settings.targets ?? {}).length > 0;
+  const declared = access === 'away' && !hasConfigured ? [] : await findDeclared(lookup, signal);
   const local = await findLocalApps(lookup, signal);
   const isOfTypedUser = ({ credentials }: Target) =>
     lookup.confFile !== null || [null, credentials.username ?? 'default'].includes(typed.credentials.username);
@@ -129,7 +135,7 @@ function namesSameServer(own: Target, typed: Target): boolean {
 }
 
 /** The engine says that the container of the project's target has the typed port of this machine. */
-async function isPublishedAt(typed: Target, own: Target, found: ChosenTargets, folder: string): Promise<boolean> {
+async function isPublishedAt(typed: Target, own: Target, found: ProjectTargets, folder: string): Promise<boolean> {
   const [at] = typed.fact.addresses;
   const declared = found.model?.targets.find(({ target }) => target === own);
   const project = declaredServerOf(declared ?? null, found.model, folder)?.project;

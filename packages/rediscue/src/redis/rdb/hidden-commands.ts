@@ -25,7 +25,9 @@ export async function hidesCommands(
   const length = size - boundary - (await zerosAtEnd(handle, boundary, size));
   if (length > maxTornBytes) return true;
   const { buffer: rest } = await handle.read(Buffer.alloc(length), 0, length, boundary);
-  if (rest.subarray(0, Math.max(0, start - boundary)).includes(misspeltExec)) return true;
+  // The last command counts too, if its name is whole.
+  const searched = Math.max(0, start - boundary, cut instanceof LengthBeyondEnd ? 0 : length - 'EXEC\r\n'.length);
+  if (rest.subarray(0, searched).includes(misspeltExec)) return true;
   return cut instanceof LengthBeyondEnd && hasLaterCommands(rest.subarray(cut.valueAt - boundary));
 }
 

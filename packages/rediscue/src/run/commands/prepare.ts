@@ -9,6 +9,13 @@ import { runbooksOf } from '../runbooks/all.ts';
 import { settleAll } from './confirm/settle.ts';
 import type { RunContext } from './contract.ts';
 
+/** A rediscue.yaml that was written for 0.6.0 or earlier may have these names in `watch.runbooks`. */
+const storedNames = new Map([
+  ['restore-snapshot', 'repair-snapshot'],
+  ['fix-append-only-file', 'repair-log'],
+  ['kill-client', 'kill-clients'],
+]);
+
 /** Undoes runs that are due, and returns the project's runbooks. Before a change, no other run may be open. */
 export async function prepareRunbooks(
   isPlanOnly: boolean,
@@ -18,7 +25,10 @@ export async function prepareRunbooks(
   const config = await loadConfig(context.folder);
   const runbooks = runbooksOf(config);
   if (!isPlanOnly) refuseUnfinished(context.folder);
-  return { runbooks, automatic: config?.settings.watch?.runbooks ?? [] };
+  const automatic = (config?.settings.watch?.runbooks ?? []).map((name) =>
+    runbooks.some((each) => each.name === name) ? name : (storedNames.get(name) ?? name),
+  );
+  return { runbooks, automatic };
 }
 
 /** The same before a change of settings or rights. One that was killed halfway is undone, for a known state. */

@@ -25,6 +25,8 @@ const Input = z.object({
   bytes: z.number(),
   /** Where the deleted keys are saved. Null: they are lost. */
   copy: Copy.nullable(),
+  /** They are an intruder's: a server that refuses their undo doesn't stop the run. */
+  areHarmful: z.literal(true).exactOptional(),
 });
 
 /** What it reports. */
@@ -48,9 +50,12 @@ export const deleteKeysStep = defineOperation('delete-keys', Input, {
     if (way === 'undo') return { keys: 'on-request' };
     return copy === null ? { keys: 'on-request', gone: 'the deleted keys' } : { keys: 'own-copy' };
   },
-  foresee: async ({ pattern, database, bytes: size, copy }, tools, way) => {
+  foresee: async ({ pattern, database, bytes: size, copy, areHarmful }, tools, way) => {
     if (copy === null) return [];
-    if (way === 'do') return foreseeRefusedUndo(pattern, database, tools);
+    if (way === 'do') {
+      const harms = await foreseeRefusedUndo(pattern, database, tools);
+      return areHarmful ? harms.map((harm) => ({ ...harm, unless: null })) : harms;
+    }
     const why = tools.acceptsDataLoss ? null : await evictionFor(size, tools);
     return why === null ? [] : [{ why, unless: 'If you can lose these keys, add --accept-data-loss.' }];
   },

@@ -81,6 +81,8 @@ test.each<[string, string, LogLoss['kind']]>([
   ['a length, and a torn end', tooLong(damage) + write + write.slice(0, 9), 'writes'],
   ['a length, and zeros', tooLong(damage) + write + zeros, 'writes'],
   ['a length, and more damage', tooLong('x') + write.repeat(9) + damage, 'writes'],
+  ['a misspelt EXEC at the end', command('MULTI') + write + command('EXEX'), 'writes'],
+  ['a torn EXEC', command('MULTI') + write + command('EXEC').slice(0, -1), 'torn'],
   ['a misspelt EXEC', command('MULTI') + write + command('EXEX') + write, 'writes'],
 ])('a torn end differs from damage that looks like one: %s', async (_, end, kind) => {
   const { loss, reported } = await examineChanged({ 'a.2.incr.aof': write + end });

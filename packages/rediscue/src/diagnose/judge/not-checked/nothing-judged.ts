@@ -1,5 +1,5 @@
 import { gotGoodReply } from '../../../facts/apps/connection-state.ts';
-import type { NotChecked } from '../../../facts/index.ts';
+import type { Facts, NotChecked } from '../../../facts/index.ts';
 import { stopsProject } from '../../../facts/project/stops-project.ts';
 import { isOfProject } from '../causes/cloud/cloud.ts';
 import type { ProjectView } from '../causes/view.ts';
@@ -29,21 +29,22 @@ const isAboutRedis = ({ targets, programs, objects }: ProjectView): boolean =>
   aboutRedis.some((kind) => objects(kind).length > 0);
 
 /** Advice for a project in which no file mentions Redis. */
-export const nothingDeclared = (project: ProjectView, filesRead: number | undefined): NotChecked[] =>
+export const nothingDeclared = (project: ProjectView, facts: Facts): NotChecked[] =>
   project.look === 'live' || isAboutRedis(project) || project.objects('refused-file').some(stopsProject)
     ? []
     : [
         {
           what: 'the connection to Redis',
           why:
-            `${noneOf(filesRead)} the Redis that the application uses. ` +
+            `${noneOf(facts)} the Redis that the application uses. ` +
             'Set REDIS_URL in .env, or run `rediscue init` and list it in rediscue.yaml. ' +
             'To check a server now, run `rediscue diagnose redis://127.0.0.1:6379`',
         },
       ];
 
 /** An empty folder is often the wrong one. */
-function noneOf(files: number | undefined): string {
+function noneOf({ filesRead: files, notChecked }: Facts): string {
+  if (notChecked.length > 0) return 'no file that could be checked names';
   if (files === undefined) return 'no file here names';
   if (files === 0) return 'this folder has no file that could name';
   return files === 1 ? 'the only file here does not name' : `none of the ${files} files here names`;

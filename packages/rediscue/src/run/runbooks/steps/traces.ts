@@ -97,5 +97,6 @@ export const withoutAttackKeys = (servers: readonly EndpointView[], { target }: 
       keys: 1,
       bytes: 0,
       copy: { file: `attack-keys-${index + 1}.resp`, in: 'run' },
+      areHarmful: true,
     }),
   );

@@ -29,6 +29,18 @@ export const examples: Examples = {
       },
     },
     {
+      name: 'the log shows it, and the file was too large to check',
+      facts: {
+        ...deadServer,
+        configFile: configFileOf('appendonly yes', 'aof-load-truncated no'),
+        log: logOf('exited', { kind: 'aof-truncated', text: 'Unexpected end of file reading the append only file' }),
+        data: dataOf({
+          appendOnly: { ...appendOnly, parts: [{ ...part, state: 'not-checked', offset: null, lossBytes: null }] },
+        }),
+      },
+      leadsWith: 'Check what a repair loses',
+    },
+    {
       name: 'the files show it',
       facts: {
         ...deadServer,

@@ -1,6 +1,7 @@
 import { bytes } from '../../../../common/text/bytes.ts';
 import { lossOfLog } from '../../../../redis/rdb/index.ts';
 import { defineCause } from '../define.ts';
+import { fix } from '../fixes/index.ts';
 import { hurt, logPlace } from '../live/index.ts';
 import { appendOnlyPath, cutAndStart } from './append-only-path.ts';
 import { explainedByUnreadableData } from './consequences.ts';
@@ -23,7 +24,10 @@ export default defineCause({
     const fault = loadFault(at);
     if (fault?.code !== 'persistence/log-truncated') return null;
     const file = fault.file?.file ?? fault.event?.detail.path;
-    const loss = lossOfLog(at.get('data')?.appendOnly?.parts ?? []);
+    const parts = at.get('data')?.appendOnly?.parts ?? [];
+    const loss = lossOfLog(parts);
+    // A damaged length in the middle looks the same to the server. Only the runbook has the time to tell them apart.
+    const isUnread = loss.kind !== 'torn' && parts.some(({ state }) => state === 'not-checked');
     const end = loss.kind === 'torn' ? bytes(loss.bytes) : 'the last write';
     return {
       summary:
@@ -33,7 +37,12 @@ export default defineCause({
       evidence: ['data', 'log', 'configFile', 'connect'],
       where: logPlace(at, fault.event, file),
       ...hurt(at, 'critical'),
-      remedies: cutAndStart(at, `Remove the incomplete end (${end}), and start the server`, appendOnlyPath(at, file)),
+      remedies: isUnread
+        ? fix('Check what a repair loses, remove the incomplete end, and start the server', [], {
+            runbook: 'repair-log',
+            losesData: true,
+          })
+        : cutAndStart(at, `Remove the incomplete end (${end}), and start the server`, appendOnlyPath(at, file)),
     };
   },
 });

@@ -1,7 +1,7 @@
 import { basename } from 'node:path/posix';
-import { parseDocument } from 'yaml';
 import { itemsAt, type Node, textAt } from '../kubernetes/tree.ts';
 import { parseChunk } from '../kubernetes/yaml.ts';
+import { parsePlainYaml } from '../plain-yaml.ts';
 import type { Files } from '../reading.ts';
 import type { Inputs } from '../renderer.ts';
 import { markLines } from './line-marks.ts';
@@ -31,11 +31,13 @@ export function collectInputs(folder: string, files: Files): Inputs {
   }
   const isThere = (name: string | null) => archived.has(name) || inputs.has(`${folder}charts/${name}/Chart.yaml`);
   for (const name of ['Chart.yaml', 'requirements.yaml']) {
-    const missing = listDependencies(name).flatMap((item, index) => (isThere(textAt(item, 'name')) ? [] : index));
-    const document = parseDocument(files.text(folder + name) ?? '');
-    if (missing.length === 0 || document.errors.length > 0) continue;
-    for (const index of missing.toReversed()) document.deleteIn(['dependencies', index]);
-    inputs.set(folder + name, document.toString());
+    const about = parsePlainYaml(files.text(folder + name));
+    if (!Array.isArray(about?.dependencies)) continue;
+    const dependencies = about.dependencies.filter((item) => isThere(item?.name));
+    if (dependencies.length === about.dependencies.length) continue;
+    // A version such as 1.10 is a text, although it looks like a number.
+    const [version, appVersion] = ['version', 'appVersion'].map((key) => textAt(parseFile(folder + name, files), key));
+    inputs.set(folder + name, JSON.stringify({ ...about, version, appVersion, dependencies }));
   }
   return inputs;
 }

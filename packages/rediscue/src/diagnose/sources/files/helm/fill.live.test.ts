@@ -41,6 +41,16 @@ test('without Helm, a chart is not checked, and counts as no unread file', async
 });
 
 describe.skipIf(!can('helm') && !process.env.CI)(`with Helm (${capabilities.helm.how})`, () => {
+  test('a chart that requires a value of its script is rendered', async () => {
+    const path = 'chart/templates/web.yaml';
+    const { places } = await readModel({
+      ...chart,
+      [path]: chart[path].replace('web:4', 'web:{{ required "a tag" .Values.tag }}'),
+      'deploy.sh': 'helm upgrade --install shop ./chart --set tag=$SHA\n',
+    });
+    expect(places).toEqual(['valkey://shop-valkey:6379 chart/templates/web.yaml:14']);
+  });
+
   test('a chart leads to its own server, or to the one that it is installed with', async () => {
     expect((await readModel(chart)).places).toEqual(['valkey://shop-valkey:6379 chart/templates/web.yaml:14']);
     const installed = {

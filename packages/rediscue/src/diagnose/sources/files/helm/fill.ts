@@ -51,7 +51,13 @@ function renderChart(chart: string, files: Files, problems: ReadingProblem[]): [
   for (const path of valueFiles) inputs.set(path, files.text(path) ?? '');
   // A schema may refer to others, which Helm would download.
   const options = ['--skip-schema-validation', ...valueFiles.flatMap((path) => ['--values', `./${path}`])];
-  const result = files.renderer.render([['helm', 'template', release, `./${folder}`, ...options]], inputs);
+  const render = (...more: string[]) =>
+    files.renderer.render([['helm', 'template', release, `./${folder}`, ...options, ...more]], inputs);
+  const first = render();
+  // A chart may require what the script sets, such as the image's tag. Its value may be a secret, or a variable.
+  const required = (install?.otherValues ?? []).flatMap((each) => /^[\w.[\]-]+=/.exec(each) ?? []);
+  const result =
+    'why' in first && required.length > 0 ? render(...required.map((key) => `--set-string=${key}\${VALUE}`)) : first;
   if ('why' in result) {
     problems.push({ place: { file: chart }, why: removeMarks(result.why) });
     return [];

@@ -116,8 +116,13 @@ function ofCommands(file: string, text: string, files: Files): Install[] {
   });
 }
 
+interface OwnInstall extends Pick<Install, 'release' | 'values' | 'isWhole'> {
+  /** Each `KEY=VALUE` of `--set` that isn't about Redis. */
+  otherValues: string[];
+}
+
 /** How a script installs the chart in a folder of the project; null where none does. */
-export function installOf(folder: string, files: Files): Pick<Install, 'release' | 'values' | 'isWhole'> | null {
+export function installOf(folder: string, files: Files): OwnInstall | null {
   for (const file of files.paths) {
     const text = scripts.test(file) || pipelines.test(file) ? (files.text(file) ?? '') : '';
     if (!/\bhelm\b/.test(text)) continue;
@@ -126,8 +131,9 @@ export function installOf(folder: string, files: Files): Pick<Install, 'release'
     const found = commandsIn(text).find(isOwn);
     if (!found) continue;
     const { values, isWhole } = valuesOf(found.given('-f', '--values'), file, files);
-    const isSet = found.given('--set', '--set-string').some((each) => /redis|valkey/i.test(each));
-    return { release: found.release, values, isWhole: isWhole && !isSet };
+    const set = found.given('--set', '--set-string').flatMap((each) => each.split(','));
+    const otherValues = set.filter((each) => !/redis|valkey/i.test(each));
+    return { release: found.release, values, isWhole: isWhole && otherValues.length === set.length, otherValues };
   }
   return null;
 }

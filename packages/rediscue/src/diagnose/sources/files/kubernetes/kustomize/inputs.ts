@@ -1,6 +1,6 @@
 import { isAbsolute } from 'node:path';
+import { parsePlainYaml } from '../../plain-yaml.ts';
 import type { Files } from '../../reading.ts';
-import { at, type Node } from '../tree.ts';
 import { isRemote, type Kustomization, kustomizationIn, pathFrom } from './kustomization.ts';
 
 /** All that kustomize reads for one kustomization. */
@@ -13,43 +13,51 @@ export interface KustomizeInputs {
   obstacle: string | null;
 }
 
-// kustomize takes the names of its fields in any case.
-const baseField = /^(resources|bases|components)$/i;
-const fileField = /^(crds|configurations|patchesStrategicMerge|path|files|envs?)$/i;
-const pluginField = /^(helmCharts|helmChartInflationGenerator|generators|transformers|validators)$/i;
+// kustomize takes the names of its fields in any case, by the rules of Unicode.
+const baseField = /^(resources|bases|components)$/iu;
+const fileField = /^(crds|configurations|patchesStrategicMerge|path|files|envs?)$/iu;
+const pluginField = /^(helmCharts|helmChartInflationGenerator|generators|transformers|validators)$/iu;
+/** Users choose the keys below these. */
+const freeField = /^(commonAnnotations|commonLabels|annotations|labels)$/;
 
+/** It checks the plain values that kustomize will get, so that no tag or anchor can mean something else there. */
 export function collectInputs(
   top: Kustomization,
-  all: ReadonlyMap<string, Kustomization>,
+  readBase: (file: string) => Kustomization | null,
   files: Files,
 ): KustomizeInputs {
   const kustomizations = new Set([top]);
   const paths = new Set<string>();
   const obstacles: string[] = [];
-  for (const { file, folder, root } of kustomizations) {
+  for (const { file, folder } of kustomizations) {
     const name = file === top.file ? 'it' : file;
-    const fields = root.is === 'map' ? [...root.entries.keys()] : [];
-    const plugin = fields.find((field) => pluginField.test(field) && listTexts(at(root, field), field).length > 0);
+    const root = parsePlainYaml(files.text(file)) ?? {};
+    const plugin = Object.keys(root).find((field) => pluginField.test(field) && listTexts(root[field], '').length > 0);
     if (plugin) obstacles.push(`${name} has \`${plugin}\`, which may download or run programs`);
     for (const { field, text } of listTexts(root, '')) {
       const isBase = baseField.test(field);
-      if (!isBase && (!fileField.test(field) || text.includes('\n'))) continue;
-      const written = /^files$/i.test(field) ? text.replace(/^[^=]*=/, '') : text;
+      if (!isBase && !fileField.test(field)) continue;
+      const written = /^files$/iu.test(field) ? text.replace(/^[^=]*=/, '') : text;
       const path = pathFrom(folder, written);
       const isInside = !isAbsolute(written) && !/^\.\.(\/|$)/.test(path);
-      const base = isBase && isInside ? all.get(kustomizationIn(path, files) ?? '') : undefined;
-      if (isRemote(written)) obstacles.push(`${name} has a remote ${isBase ? 'base' : 'file'}, which isn't fetched`);
+      const baseFile = isBase && isInside ? kustomizationIn(path, files) : null;
+      const base = baseFile && readBase(baseFile);
+      // A text of several lines is usually a patch, which may contain any address.
+      const isFetched = /^https?:/i.test(written) || (!written.includes('\n') && isRemote(written));
+      if (isFetched) obstacles.push(`${name} has a remote ${isBase ? 'base' : 'file'}, which isn't fetched`);
       else if (isInside && files.kind(path) === 'file') paths.add(path);
       else if (base) kustomizations.add(base);
-      else if (isBase) obstacles.push(`${name} names \`${written}\`, which is no file or kustomization of the project`);
+      else if (isBase || !isInside)
+        obstacles.push(`${name} names \`${written.split('\n')[0]}\`, which is no file or kustomization of the project`);
     }
   }
   return { kustomizations: [...kustomizations], paths, obstacle: obstacles[0] ?? null };
 }
 
-/** All texts of a tree, each with the nearest key above it. */
-function listTexts(node: Node | undefined, field: string): { field: string; text: string }[] {
-  if (node?.is === 'list') return node.items.flatMap((item) => listTexts(item, field));
-  if (node?.is === 'map') return [...node.entries].flatMap(([key, value]) => listTexts(value, key));
-  return node?.text ? [{ field, text: node.text }] : [];
+/** All texts of a value, each with the nearest key above it. */
+function listTexts(value: unknown, field: string): { field: string; text: string }[] {
+  if (Array.isArray(value)) return value.flatMap((item) => listTexts(item, field));
+  if (typeof value === 'object' && value !== null)
+    return Object.entries(value).flatMap(([key, inner]) => (freeField.test(key) ? [] : listTexts(inner, key)));
+  return typeof value === 'string' && value !== '' ? [{ field, text: value }] : [];
 }

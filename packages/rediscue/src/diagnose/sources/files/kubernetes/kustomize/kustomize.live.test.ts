@@ -179,6 +179,23 @@ describe.skipIf(!can('helm') && !process.env.CI)(`an overlay (${capabilities.hel
     });
   });
 
+  test.each([
+    ['a base in a folder of other people', 'components: [../../../vendor/more]\n'],
+    ['a file outside its folder', 'patches: [{path: ../../../vendor/more/api.yaml}]\n'],
+    [
+      'annotations that look like files, and options that two Secrets share',
+      'commonAnnotations: {path: /metrics}\npatches: [{path: ../../../vendor/more/api.yaml}]\n' +
+        'secretGenerator: [{name: a, envs: [a.env], options: &o {}}, {name: b, literals: [b=c], options: *o}]\n',
+    ],
+  ])('may have %s', (_, kustomization) => {
+    const { env, problems } = overlay(kustomization, {
+      'vendor/more/kustomization.yaml': 'kind: Component\npatches: [{path: api.yaml}]\n',
+      'vendor/more/api.yaml': deployment('api', ['env: [{name: PASS, value: more}]']),
+    });
+    expect(problems).toEqual([]);
+    expect(env).toMatchObject({ PASS: 'more' });
+  });
+
   test('leaves out what no kustomization names', () => {
     const { programs, problems } = overlay('', { 'k8s/base/old.yaml': deployment('old') });
     expect(programs.map(({ name }) => name)).toEqual(['api', 'redis']);
@@ -207,6 +224,11 @@ test.each([
   ['Bases: ["git@example.invalid:x/y"]', 'has a remote base'],
   ['patches: [{path: "https://example.invalid/p.yaml"}]', 'has a remote file'],
   ['configMapGenerator: [{name: a, files: ["k=https://example.invalid/f"]}]', 'has a remote file'],
+  ['configMapGenerator: [{name: a, files: ["k\\n=https://example.invalid/f"]}]', 'has a remote file'],
+  ['patches: [{path: "https://example.invalid/p#\\n"}]', 'has a remote file'],
+  ['reſources: ["https://example.invalid/x"]', 'has a remote base'],
+  ['patches: [{path: /etc/passwd}]', 'names `/etc/passwd`'],
+  ['configMapGenerator: [{name: a, files: ["../../../x"]}]', 'no file or kustomization of the project'],
   ['helmCharts: [{name: redis}]', 'has `helmCharts`'],
   ['transformers: [api.yaml]', 'has `transformers`'],
   ['resources: [../../../other]', 'no file or kustomization of the project'],
