@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { findOwnNetworkPool } from './scripts/check/own-network.ts';
 import { Sequencer } from './scripts/check/sequencer.ts';
 import { fixedWorkers, workersWithSpare } from './scripts/check/spare-workers.ts';
 import { chosenTests, kindOf } from './scripts/check/test-kinds.ts';
@@ -11,6 +12,7 @@ const onlyComputes = kinds.size === 1 && kinds.has('unit');
 const onlyWaits = !kinds.has('unit') && !kinds.has(undefined);
 /** In a short run, a spare worker's wait could take longer than it saves. */
 const withSpare = onlyWaits && include.length > 100 ? workersWithSpare : null;
+const ownNetworkPool = onlyComputes ? null : findOwnNetworkPool();
 
 /** By default, V8 spends processor time to save memory. Parsers' tests make much garbage, and need a tenth less so. */
 const roomy = [
@@ -28,6 +30,7 @@ const setUps = [
   'seed',
   'no-metadata',
   'no-programs',
+  ...(ownNetworkPool === null ? [] : ['name-server']),
   'shared-process',
   'standstill',
   ...(withSpare === null ? [] : ['wait-for-turn']),
@@ -45,7 +48,7 @@ export default defineConfig({
     expect: { poll: { timeout: 60_000 } },
     // Each failure may have taken minutes. This is about ten of them: vitest also counts their files and groups.
     bail: process.env.CI ? 30 : 0,
-    pool: 'forks',
+    pool: ownNetworkPool ?? 'forks',
     // A large process takes long to start a program: 23 instead of 5 ms with 300 MB of buffers.
     execArgv: onlyWaits ? [] : roomy,
     // Tests change nothing that others see, or change it back: a process for each file would take a third of the time.

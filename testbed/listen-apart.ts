@@ -8,7 +8,11 @@ let count = 0;
 const waiting = new Map<number, (done: Done) => void>();
 
 /** Starts a listener that answers in time, whatever this process does meanwhile. Returns its port. */
-export async function listenApart(world: World, behaviour: Behaviour, host = '127.0.0.1'): Promise<number> {
+export async function listenApart(
+  world: Pick<World, 'defer'>,
+  behaviour: Behaviour,
+  host = '127.0.0.1',
+): Promise<number> {
   count += 1;
   const id = count;
   const port = behaviour.kind === 'names' ? 53 : await freePort();

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { onMachineNetwork } from './machine-network.ts';
 
 const kept = join(import.meta.dirname, '../node_modules/.cache/npm-packages');
 const { platform, arch } = process;
@@ -30,9 +31,11 @@ export function npmPackage(name: string, version: string, beside: readonly strin
 }
 
 function install(packages: readonly string[], folder: string): void {
+  const [program = '', ...prefix] = [...onMachineNetwork, 'npm'];
   const done = spawnSync(
-    'npm',
+    program,
     [
+      ...prefix,
       'install',
       '--prefix',
       folder,

@@ -91,7 +91,7 @@ export async function applyFix(
     }
     // On a busy machine, one diagnosis may take all of that time.
     if (performance.now() > until && tries >= 3) return failed(wrong);
-    await sleep(500);
+    await sleep(Math.min(500 * tries, 3000));
   }
 }
 

@@ -24,7 +24,7 @@ export function kindOf(file: string): TestKind {
 
 /** In these tests, a diagnosis measures waits of a few hundred milliseconds. A busy machine makes all that long. */
 export const measuresWaits = (file: string): boolean =>
-  kindOf(file) === 'live' && ['test/time-outs', 'test/diagnose/stalls.live.test.ts'].some((at) => isInFolder(file, at));
+  kindOf(file) === 'live' && ['test/time-outs', 'test/diagnose/stalls'].some((at) => isInFolder(file, at));
 
 /** All test files, relative to the root of the repository. */
 export function testFiles(): string[] {

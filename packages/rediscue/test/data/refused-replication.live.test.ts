@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { type Server, startImitation, startServer, World } from '../../../../testbed/index.ts';
-import { rediscue } from '../run.ts';
+import { runCommand } from '../run.ts';
 
 const urlOf = ({ port }: { port: number }): string => `redis://127.0.0.1:${port}`;
 
@@ -13,7 +13,7 @@ test.concurrent.each([
   const service = await startImitation(world, 'dragonfly');
   await service.call('MSET', 'a', '1', 'b', '2');
   service.failWith(refusal, /^REPLCONF/);
-  const { status, stdout } = await rediscue(world, ['backup', 'create', service.url]);
+  const { status, stdout } = await runCommand(world, ['backup', 'create', service.url]);
   expect(stdout).toContain('2 keys');
   expect(stdout.replace(/\s+/g, ' ')).toContain(`because the server refuses replication: ${refusal}`);
   expect(status).toBe(0);
@@ -22,7 +22,7 @@ test.concurrent.each([
 test.concurrent('a replica that has lost its primary is not read instead', async () => {
   await using world = new World();
   const replica = await startServer(world, { config: { replicaof: '127.0.0.1 1' } });
-  const { status, stderr } = await rediscue(world, ['backup', 'create', urlOf(replica)]);
+  const { status, stderr } = await runCommand(world, ['backup', 'create', urlOf(replica)]);
   expect([status, stderr]).toEqual([3, expect.stringContaining('NOMASTERLINK')]);
 });
 
@@ -54,8 +54,8 @@ test.concurrent.each([
   const [service, other] = await Promise.all([startImitation(world, 'elasticache'), startServer(world)]);
   await fill(service);
   service.failWith(refusal, /^DUMP/);
-  expect(await rediscue(world, ['backup', 'create', service.url])).toMatchObject({ status: 0, stderr: '' });
-  const restored = await rediscue(world, ['backup', 'restore', 'latest', '--to', urlOf(other), '--yes']);
+  expect(await runCommand(world, ['backup', 'create', service.url])).toMatchObject({ status: 0, stderr: '' });
+  const restored = await runCommand(world, ['backup', 'restore', 'latest', '--to', urlOf(other), '--yes']);
   expect(restored.stdout).toContain('Restored 8 keys');
   for (const question of ['DEBUG DIGEST', 'XPENDING stream group', 'XREVRANGE stream + -', 'XLEN stream'])
     expect(await other.call(...question.split(' ')), question).toEqual(await service.call(...question.split(' ')));

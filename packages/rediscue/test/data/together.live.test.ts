@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import {
   eventually,
@@ -61,7 +62,8 @@ async function logIn(id: string, key = 'log'): Promise<number[]> {
 /** Runs a command, and holds it as soon as `isHalfway`. `meanwhile` gets its process, which then goes on. */
 function holdHalfway(words: string[], isHalfway: () => Promise<boolean>, meanwhile: (pid: number) => Promise<unknown>) {
   const during = async (pid: number) => {
-    while (!(await isHalfway())) process.kill(pid, 0);
+    // Without a pause, the questions would take the processor from the command.
+    for (; !(await isHalfway()); await sleep(5)) process.kill(pid, 0);
     process.kill(pid, 'SIGSTOP');
     await meanwhile(pid);
     process.kill(pid, 'SIGCONT');

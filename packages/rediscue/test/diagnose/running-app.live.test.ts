@@ -7,7 +7,7 @@ import { diagnoseProject } from '../../src/cli/commands/diagnose/diagnose-projec
 import type { Context } from '../../src/common/command/context.ts';
 import type { Report } from '../../src/diagnose/report/contract.ts';
 import { byTools } from '../../src/diagnose/sources/probes/running/system.ts';
-import { program, rediscue } from '../run.ts';
+import { program, runCommand } from '../run.ts';
 
 const code = 'app/running-with-other-settings';
 /** It reads .env as dotenv does, and connects again after an error. */
@@ -45,7 +45,7 @@ async function start(variables: Record<string, string>, command = [process.execP
 }
 
 async function diagnose(words: string[] = [], from = folder) {
-  const { status, stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--json', ...words], {
+  const { status, stdout } = await runCommand(world, ['diagnose', '--budget', '60s', '--json', ...words], {
     folder: from,
   });
   const report = JSON.parse(stdout) as Report;
@@ -69,7 +69,7 @@ test('after --fix, an app that still has the old settings gets no tick, but its 
     "require('net').createServer().listen(0, '127.0.0.1', () => console.log('ready'));",
   );
   const pid = await start({});
-  const { stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '--fix', '--yes'], { folder });
+  const { stdout } = await runCommand(world, ['diagnose', '--budget', '60s', '--fix', '--yes'], { folder });
   expect(stdout.replace(/\s+/g, ' ')).toContain(`isn't in use until you restart node (PID ${pid})`);
   expect(stdout).toContain(`? Redis works, but node (PID ${pid}) runs with other settings`);
 });
@@ -112,7 +112,7 @@ test('a dotenv app is only reported when its connection differs', async () => {
   await sleep(100);
   writeFileSync(join(folder, '.env'), `REDIS_URL=${url}\n\n`);
   expect((await diagnose()).found).toEqual([]);
-  expect((await rediscue(world, ['diagnose'], { folder })).stdout).toMatch(
+  expect((await runCommand(world, ['diagnose'], { folder })).stdout).toMatch(
     /\(PID \d+\) +127.0.0.1:\d+ +no command seen.*--log/s,
   );
   writeFileSync(join(folder, '.env'), `REDIS_URL=redis://127.0.0.1:${(await startServer(world)).port}\n`);
@@ -149,7 +149,7 @@ test("--pid checks the process's own Redis if no env file names one", async () =
 });
 
 test.each(['x', '99999999', '1 --service web', '1 -- node'])('--pid %s is refused', async (words) => {
-  const { status, stderr } = await rediscue(world, ['diagnose', '--pid', ...words.split(' ')], { folder });
+  const { status, stderr } = await runCommand(world, ['diagnose', '--pid', ...words.split(' ')], { folder });
   expect([status, stderr]).toEqual([2, expect.stringMatching(/--pid can't be|and --pid/)]);
 });
 

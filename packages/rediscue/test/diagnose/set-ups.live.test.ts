@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { eventually, projectFolder, type Server, startServer, World } from '../../../../testbed/index.ts';
 import { Report } from '../../src/diagnose/report/contract.ts';
-import { rediscue } from '../run.ts';
+import { rediscue, runCommand } from '../run.ts';
 
 type Files = Record<string, string>;
 
@@ -32,7 +32,11 @@ const compose = (app: string, redis = ''): string =>
 const inCompose = compose('environment: [REDIS_URL=redis://cache:6379]');
 
 const run = (folder: string, ...args: string[]) =>
-  rediscue(world, args, { folder, environment: { DOCKER_HOST: 'unix:///nonexistent' } });
+  // `status` answers differently for a program.
+  (args[0] === 'status' ? rediscue : runCommand)(world, args, {
+    folder,
+    environment: { DOCKER_HOST: 'unix:///nonexistent' },
+  });
 
 async function diagnose(folder: string) {
   const { status, stdout } = await run(folder, 'diagnose', '--budget', '60s', '--json');
@@ -133,7 +137,7 @@ test("beside the shell's own server, a compose file that isn't in use only gets 
     'compose.yaml': compose('env_file: missing.env\n    environment: [REDIS_URL=redis://cache:6379]'),
   });
   const environment = { DOCKER_HOST: 'unix:///nonexistent', REDIS_URL: urlOf(port) };
-  const { status, stdout } = await rediscue(world, ['diagnose', '--budget', '60s', '-v'], { folder, environment });
+  const { status, stdout } = await runCommand(world, ['diagnose', '--budget', '60s', '-v'], { folder, environment });
   expect(status, stdout).toBe(0);
   expect(stdout.replace(/\s+/g, ' ')).toMatch(/not with Compose\..* Warnings .*missing\.env/);
 });
@@ -264,7 +268,7 @@ test("the password in .env doesn't go to the server of another file", async () =
   await startApp(folder, { NODE_ENV: 'staging' });
   for (const more of [[], ['--env', 'staging']]) {
     const { stdout } = await run(folder, 'diagnose', '--budget', '60s', ...more);
-    expect(stdout).toContain('REDIS_PASSWORD in .env:3 was not sent');
+    expect(stdout).toMatch(/REDIS_PASSWORD in \.env:3\s+was not sent/);
   }
   const client = await server.client();
   expect(await client.call('ACL', 'LOG')).toEqual([]);

@@ -3,12 +3,12 @@ import { connect, createServer, type Socket } from 'node:net';
 import { expect, test } from 'vitest';
 import { eventually, type Server, startProxy, startSentinels, startServer, World } from '../../../../testbed/index.ts';
 import { fileOf, runsOf } from '../../src/run/journal/records.ts';
-import { rediscue } from '../run.ts';
+import { runCommand } from '../run.ts';
 
 const runIn =
   (world: World, url: string) =>
   (...args: string[]) =>
-    rediscue(world, args, {
+    runCommand(world, args, {
       folder: world.folder,
       environment: { DOCKER_HOST: 'unix:///nonexistent', REDIS_URL: url },
     });

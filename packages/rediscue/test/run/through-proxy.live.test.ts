@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { can, eventually, World } from '../../../../testbed/index.ts';
-import { rediscue } from '../run.ts';
+import { runCommand } from '../run.ts';
 import { proxiedStack } from '../stack/render/proxied.ts';
 
 test.skipIf(!can('haproxy'))(
@@ -10,7 +10,7 @@ test.skipIf(!can('haproxy'))(
     onTestFinished(() => world.end());
     const { stack, proxy, url } = await proxiedStack(world);
     const environment = { DOCKER_HOST: 'unix:///nonexistent', REDIS_URL: url('app'), REDIS_ADMIN_URL: url('admin') };
-    const run = (...args: string[]) => rediscue(world, args, { folder: world.folder, environment });
+    const run = (...args: string[]) => runCommand(world, args, { folder: world.folder, environment });
     const onEach = (command: string) => stack.nodes.map((node) => node.ask('admin', command));
     const state = () => [onEach('CONFIG GET hz'), onEach('ACL DRYRUN app LPOP list')];
     const [before, [primary]] = [state(), stack.primaries()];

@@ -73,11 +73,13 @@ const isTickForApp = ({ mark, app, sentence }: ReturnType<typeof judged>): boole
 test('taking away a log, a right or a probe never turns ✖ or ? into a tick for the app', async () => {
   const withApp = await Promise.all(situations.map(factsOf));
   const examples = bad.filter(isRecorded).map(({ facts }) => exampleFacts(facts));
-  const lacksTick = (facts: Facts) => ['fails', 'unknown'].includes(judged(facts).mark);
+  const verdicts = new Map<Facts, ReturnType<typeof judged>>();
+  const judgeOnce = (facts: Facts) => verdicts.getOrInsertComputed(facts, judged);
+  const lacksTick = (facts: Facts) => ['fails', 'unknown'].includes(judgeOnce(facts).mark);
   expect(withApp.filter(lacksTick)).toHaveLength(situations.length);
   // What the app itself has shown stays true without the check that has found more.
   const isOnlyChecked = (facts: Facts) =>
-    !judged(facts).links.some((each) => each.witness === 'app' && each.state === 'works');
+    !judgeOnce(facts).links.some((each) => each.witness === 'app' && each.state === 'works');
   const all = fc.oneof(fc.constantFrom(...withApp), fc.constantFrom(...examples));
   const lessened = all.chain((facts) =>
     fc.tuple(fc.constant(facts), fc.subarray(facts.facts.filter((each) => !isKept(each)))),

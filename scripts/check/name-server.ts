@@ -1,0 +1,3 @@
+import { answerUnknownNames } from '../../testbed/machine-network.ts';
+
+await answerUnknownNames();
