@@ -183,7 +183,8 @@ export async function paste({ commands, text }: PrintedFix, arranged: Arranged, 
   const lines = commands.flatMap((command) => {
     if (command.includes('read -rs ')) return [command, arranged.passwords?.asked ?? application ?? ''];
     // A person answers its question.
-    return /^(sudo .*)?rediscue (run|config apply|acl apply) (?!.*--yes)/.test(command) ? `${command} --yes` : command;
+    const asks = /(^|&& )(sudo .*)?rediscue (run|config apply|acl apply) (?!.*--yes)/.test(command);
+    return asks ? `${command} --yes` : command;
   });
   const marker = `exported-${Date.now()}`;
   const shell = [...(arranged.onServer ?? through), 'bash', '--noprofile', '--norc'];

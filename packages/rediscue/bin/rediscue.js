@@ -1,6 +1,13 @@
 #!/usr/bin/env node
-// Plain JavaScript that older versions of Node.js can read too, so that they can be told what is missing.
+// Node.js 12 can parse this file, so that it can say what is missing: it has no `?.` and no `??`.
 // It is CommonJS, because Node.js needs several milliseconds to set up its loader of ES modules.
+if (Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(
+    `rediscue: Node.js 26 or newer is needed, but this is ${process.versions.node} (cli/old-node).\n`,
+  );
+  process.exit(2);
+}
+
 const fs = require('node:fs');
 const { dirname, join } = require('node:path');
 
@@ -9,13 +16,7 @@ const sources = join(home, 'src');
 const loader = join(home, 'dist', 'load-part.cjs');
 const isCheckout = fs.existsSync(sources);
 
-if (Number.parseInt(process.versions.node, 10) >= 26) run();
-else {
-  process.stderr.write(
-    `rediscue: Node.js 26 or newer is needed, but this is ${process.versions.node} (cli/old-node).\n`,
-  );
-  process.exitCode = 2;
-}
+run();
 
 function run() {
   const pipe = process.env.REDISCUE_ARGUMENTS;
@@ -26,7 +27,7 @@ function run() {
   // The agent would keep all compiled code in memory for weeks.
   const cache = isAgent ? undefined : cacheFolder();
   // In a checkout, the build counts only while no source is newer.
-  if (isCheckout && hasNewer(sources, fs.statSync(loader, { throwIfNoEntry: false })?.mtimeMs ?? 0)) {
+  if (isCheckout && hasNewer(sources, fs.existsSync(loader) ? fs.statSync(loader).mtimeMs : 0)) {
     if (cache) require('node:module').enableCompileCache(process.env.NODE_COMPILE_CACHE || cache);
     import('../src/cli/start.ts');
   } else if (fs.existsSync(loader)) require(loader).loadPart('cli/start.ts', cache);
@@ -58,7 +59,7 @@ function shareMemory() {
   const { argv, env, execArgv, execPath, permission, platform } = process;
   const room = '--max-semi-space-size=2';
   if (platform !== 'linux' || execArgv.includes(room)) return;
-  if (permission?.has('child') === false) return;
+  if (permission !== undefined && !permission.has('child')) return;
   process.removeAllListeners('warning');
   const own = [room, ...execArgv, ...argv.slice(1)];
   // With limits of its own, the C library gives back at once what large buffers took.
@@ -70,7 +71,7 @@ function shareMemory() {
 function cacheFolder() {
   const { env, platform } = process;
   // sudo may keep the user's HOME, where root's folders would lock the user out.
-  if (env.SUDO_UID && process.getuid?.() === 0) return undefined;
+  if (env.SUDO_UID && platform !== 'win32' && process.getuid() === 0) return undefined;
   const below = (folder) => (folder ? join(folder, 'rediscue', 'compiled') : undefined);
   if (platform === 'win32') return below(env.LOCALAPPDATA);
   return below(env.XDG_CACHE_HOME || (env.HOME && join(env.HOME, platform === 'darwin' ? 'Library/Caches' : '.cache')));

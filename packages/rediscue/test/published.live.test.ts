@@ -132,8 +132,8 @@ describe('the published package', () => {
     expect(await run(['backup', 'verify', 'latest', '--json'])).toMatchObject({ status: 0 });
   });
 
-  it('says in one line that an older Node.js is too old', async () => {
-    const version = '20.20.2';
+  // Ubuntu 22.04 has the first.
+  it.each(['12.22.12', '20.20.2'])('says in one line that Node.js %s is too old', async (version) => {
     await using world = new World();
     expect(await rediscue(world, ['diagnose'], { program: [nodeOf(version), installed] })).toMatchObject({
       status: 2,

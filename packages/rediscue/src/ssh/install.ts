@@ -133,7 +133,7 @@ async function lackOfLibatomic(far: FarShell): Promise<Error> {
     zypper: 'zypper install libatomic1',
     apk: 'apk add libatomic',
   };
-  const [, install = 'apt-get install libatomic1'] =
+  const [, install = 'apt-get update && sudo apt-get install libatomic1'] =
     Object.entries(commands).find(([name]) => output.includes(`/${name}`)) ?? [];
   return sshErrors.noLibatomic({ host: far.host, install });
 }

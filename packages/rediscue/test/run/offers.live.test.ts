@@ -149,7 +149,9 @@ test('a start has one way, also if its runbook is unchecked or refuses', async (
   expect(commandsIn((await run('diagnose', url, '--budget', '1s')).stdout)).toEqual([
     expect.stringContaining('rediscue run restart-redis'),
   ]);
-  const report = await diagnose(url);
+  // For a typed address, only the runbook knows whether the project has a password.
+  configure({ targets: { cache: url } });
+  const report = await diagnose();
   const hint = 'Promote it: rediscue run promote-replica';
   Object.assign(report.rootCauses[0]?.remedies[0] ?? {}, {
     offer: { state: 'refused', why: 'it has a replica', hint },

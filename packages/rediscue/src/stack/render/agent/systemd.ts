@@ -15,7 +15,7 @@ export const agentInSystemdByHand = (deployment: Deployment): string[] =>
   deployment.agent === null
     ? []
     : [
-        `Install Node.js and Rediscue on ${agentHost(deployment)}, ` +
+        `Install Node.js 26 and Rediscue on ${agentHost(deployment)}, ` +
           'so that `rediscue` is in /usr/local/bin or /usr/bin.',
         ...agentByHand(deployment, `sudo -iu ${userOf(deployment)}`, 'secrets/agent-aws'),
       ];

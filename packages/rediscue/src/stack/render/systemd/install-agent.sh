@@ -5,8 +5,8 @@ cd "$(dirname "$0")"
 name=$1 user=$2 root=${DESTDIR:-}
 shift 2
 home=/var/lib/rediscue/$name/agent
-if [ -z "$root" ] && ! PATH=/usr/local/bin:/usr/bin command -v rediscue > /dev/null; then
-  echo "The agent was not started: there is no rediscue in /usr/local/bin or /usr/bin." >&2
+if [ -z "$root" ] && ! PATH=/usr/local/bin:/usr/bin rediscue --version > /dev/null; then
+  echo "The agent was not started: it needs rediscue and Node.js 26 in /usr/local/bin or /usr/bin." >&2
   exit 1
 fi
 mkdir -p "$root$home"

@@ -51,6 +51,16 @@ describe.skipIf(!can('helm') && !process.env.CI)(`with Helm (${capabilities.helm
     expect(places).toEqual(['valkey://shop-valkey:6379 chart/templates/web.yaml:14']);
   });
 
+  test('an address that only its script knows is no target and no mistake', async () => {
+    const { places, problems } = await readModel({
+      ...chart,
+      'chart/templates/web.yaml': chart['chart/templates/web.yaml'].replace('| quote', '| required "a URL"'),
+      'chart/values.yaml': 'cache:\n  internal: false\n',
+      'deploy.sh': 'helm install shop ./chart --set externalUrl=$URL,cache.internal=false\n',
+    });
+    expect([places, problems]).toEqual([[], []]);
+  });
+
   test('a chart leads to its own server, or to the one that it is installed with', async () => {
     expect((await readModel(chart)).places).toEqual(['valkey://shop-valkey:6379 chart/templates/web.yaml:14']);
     const installed = {

@@ -36,6 +36,13 @@ export function renderCharts(files: Files): FilledTemplates | null {
 
 const releaseName = /^[a-z0-9][a-z0-9-]{0,52}$/;
 
+/** A text may be a secret or a variable, so it becomes a placeholder that our readers take for an unknown value. */
+function toSetOption(pair: string): string[] {
+  const [, key, value = ''] = /^([\w.[\]-]+)=(.*)/s.exec(pair) ?? [];
+  if (key === undefined) return [];
+  return [/^(true|false|\d{1,5})$/.test(value) ? `--set=${pair}` : `--set-string=${key}=set-{{by-script}}`];
+}
+
 function renderChart(chart: string, files: Files, problems: ReadingProblem[]): [string, RenderedFile][] {
   const folder = chart.slice(0, -'Chart.yaml'.length);
   const templates = files.paths.filter((path) => path.startsWith(`${folder}templates/`) && /\.(ya?ml|tpl)$/.test(path));
@@ -54,10 +61,9 @@ function renderChart(chart: string, files: Files, problems: ReadingProblem[]): [
   const render = (...more: string[]) =>
     files.renderer.render([['helm', 'template', release, `./${folder}`, ...options, ...more]], inputs);
   const first = render();
-  // A chart may require what the script sets, such as the image's tag. Its value may be a secret, or a variable.
-  const required = (install?.otherValues ?? []).flatMap((each) => /^[\w.[\]-]+=/.exec(each) ?? []);
-  const result =
-    'why' in first && required.length > 0 ? render(...required.map((key) => `--set-string=${key}\${VALUE}`)) : first;
+  // A chart may require what the script sets, such as the image's tag.
+  const set = (install?.otherValues ?? []).flatMap(toSetOption);
+  const result = 'why' in first && set.length > 0 ? render(...set) : first;
   if ('why' in result) {
     problems.push({ place: { file: chart }, why: removeMarks(result.why) });
     return [];

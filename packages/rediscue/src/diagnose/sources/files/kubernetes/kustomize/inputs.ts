@@ -1,4 +1,5 @@
 import { isAbsolute } from 'node:path';
+import { withSlashes } from '../../../../../common/os/windows.ts';
 import { parsePlainYaml } from '../../plain-yaml.ts';
 import type { Files } from '../../reading.ts';
 import { isRemote, type Kustomization, kustomizationIn, pathFrom } from './kustomization.ts';
@@ -37,7 +38,7 @@ export function collectInputs(
     for (const { field, text } of listTexts(root, '')) {
       const isBase = baseField.test(field);
       if (!isBase && !fileField.test(field)) continue;
-      const written = /^files$/iu.test(field) ? text.replace(/^[^=]*=/, '') : text;
+      const written = withSlashes(/^files$/iu.test(field) ? text.replace(/^[^=]*=/, '') : text);
       const path = pathFrom(folder, written);
       const isInside = !isAbsolute(written) && !/^\.\.(\/|$)/.test(path);
       const baseFile = isBase && isInside ? kustomizationIn(path, files) : null;

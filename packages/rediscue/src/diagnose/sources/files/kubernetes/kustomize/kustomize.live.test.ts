@@ -196,6 +196,16 @@ describe.skipIf(!can('helm') && !process.env.CI)(`an overlay (${capabilities.hel
     expect(env).toMatchObject({ PASS: 'more' });
   });
 
+  test('replaces a part of a value between dots', () => {
+    const { env } = overlay(
+      'patches: [{path: host.yaml}]\nreplacements:\n- source: {kind: Deployment, name: api}\n  targets:\n' +
+        "  - select: {name: api}\n    fieldPaths: ['spec.template.spec.containers.0.env.[name=PASS].value']\n" +
+        '    options:\n      delimiter: .\n      index: 1\n',
+      { 'k8s/overlays/staging/host.yaml': deployment('api', ['env: [{name: PASS, value: a.b.c}]']) },
+    );
+    expect(env).toMatchObject({ PASS: 'a.api.c' });
+  });
+
   test('leaves out what no kustomization names', () => {
     const { programs, problems } = overlay('', { 'k8s/base/old.yaml': deployment('old') });
     expect(programs.map(({ name }) => name)).toEqual(['api', 'redis']);
