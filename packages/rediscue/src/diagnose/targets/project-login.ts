@@ -73,7 +73,6 @@ async function checkAccess(target: Target, signal: AbortSignal): Promise<'open' 
     (await openAny(target, limit)).connection.close();
     return 'open';
   } catch (error) {
-    signal.throwIfAborted();
     if (limit.aborted) return 'silent';
     return isRediscueError(error) && detailOf(error, probeErrors.table.unusable)?.needsCredentials ? 'locked' : 'away';
   }
@@ -82,8 +81,8 @@ async function checkAccess(target: Target, signal: AbortSignal): Promise<'open' 
 /** The project's targets that have the typed address, or whose container has published it. */
 async function findDeclared({ typed, request, readDeclared }: Lookup, signal: AbortSignal): Promise<Target[]> {
   const found = await readDeclared().catch((error: unknown) => {
-    // The missing password explains more than a fault in the project's files.
-    if (isRediscueError(error) && !signal.aborted) return null;
+    // The missing password explains more than a fault in the project's files. The caller sees that time is over.
+    if (isRediscueError(error) || signal.aborted) return null;
     throw error;
   });
   if (found === null) return [];
